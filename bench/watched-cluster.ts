@@ -49,7 +49,7 @@ export class WatchedCluster {
     const session = new PanelSession(sessionOptionsOf(run));
     this.#pump = new PanelPump({
       session: () => session,
-      closed: () => ({ kind: "closed", why: "noCluster", strings: {} }),
+      closed: () => ({ kind: "closed", why: "noCluster" }),
       post: (update) => this.#post(update),
       isVisible: () => this.isVisible,
       isUnattended: () => false,

@@ -1,4 +1,4 @@
-/** `1 file`, `2 files`, `3 entries`. Only for texts that are never translated. */
+/** `1 file`, `2 files`, `3 entries`. */
 export function counted(count: number, one: string, many = `${one}s`): string {
   return `${count} ${count === 1 ? one : many}`;
 }

@@ -154,7 +154,7 @@ export class RandomStudent {
     const { paths, list } = this.#lab;
     await this.#lab.save();
     const request = { source: paths.folder, folder: null, out: paths.report, replaces: true };
-    const outcome = await writeReport({ ...request, strings: {} });
+    const outcome = await writeReport({ ...request });
     if (outcome.kind !== "written") throw new Error(`no report: ${JSON.stringify(outcome)}`);
     await this.#checkMarks(paths.report, list?.points ?? 0);
   }

@@ -14,7 +14,6 @@ import { createChecklist, needsRecheck } from "../../src/features/teaching/check
 import type { LabWorkPaths } from "../../src/features/teaching/checklist/node/index.ts";
 import { followLab } from "../features/teaching/support/check-lab-progress.ts";
 import type { ClusterView, TraceEvent } from "../../src/trace/index.ts";
-import { createTranslator } from "../../src/views/wording/index.ts";
 
 /** Fast, but slow enough for a busy computer to keep its leader most of the time. */
 const preset: Preset = {
@@ -105,7 +104,7 @@ export class StudentLab {
     });
     const cluster = source.control;
     [this.files, this.cutOff] = [cluster, []];
-    const running = runningCluster(source, cluster, createTranslator({}));
+    const running = runningCluster(source, cluster);
     const outputs = new Map(cluster.known.map(({ id }) => [id, new NodeOutput(id, cluster.known)]));
     running.start({
       onEvent: (event) => {
@@ -189,11 +188,7 @@ export class StudentLab {
       );
       if (this.truth !== truth || this.#isBusy) return;
       if (this.#refresher.isAsked && needsRecheck(progress, false)) return;
-      const { items } = createChecklist(
-        progress,
-        { isTourTaken: true, cluster },
-        createTranslator({}),
-      ).checklist;
+      const { items } = createChecklist(progress, { isTourTaken: true, cluster }).checklist;
       for (const { id, state, text } of items) {
         if (state === "broken") this.violations.push(`the step ${id} has failed: ${text}`);
       }

@@ -3,7 +3,6 @@ import { textReport } from "../../src/hosts/cli/check/check-report.ts";
 import type { LabFolder } from "../../src/sources/node-files/index.ts";
 import { checkSubmission, defaultTask } from "../../src/features/teaching/marking/index.ts";
 import { contradictionsSection } from "../../src/features/teaching/report/report-of-files.ts";
-import { inEnglish } from "../../src/views/wording/sentences/index.ts";
 
 /** The first `FILE:LINE` that each reader shows to its user; undefined if it names none. */
 export function firstLocationsIn(lab: LabFolder) {
@@ -33,7 +32,7 @@ function firstOfCheck(lab: LabFolder): string | undefined {
 }
 
 function firstOfReport(lab: LabFolder): string | undefined {
-  const [table] = contradictionsSection(lab, { t: inEnglish }).blocks;
+  const [table] = contradictionsSection(lab).blocks;
   return table?.kind === "table" ? table.rows[0]?.[1] : undefined;
 }
 

@@ -87,7 +87,7 @@ async function sampleOf(scene: Scene, limits: HostLimits, run: string): Promise<
   const whole = pictureOf(sample.opened);
   const source = { ...whole.source, ...scene.source, ...limits };
   const picture = { ...whole, source };
-  return { ...sample, opened: { kind: "opened", run, picture, strings: {} } };
+  return { ...sample, opened: { kind: "opened", run, picture } };
 }
 
 function pictureOf(update: PanelUpdate): PanelPicture {

@@ -468,7 +468,7 @@ test("without a cluster it says whether there was one, and offers to start it", 
   await withPage("empty", async (preview) => {
     const { page } = preview;
     await page.getByRole("heading", { name: "No cluster in this window yet" }).waitFor();
-    const closed = { kind: "closed", why: "noCluster", hasStoredCluster: true, strings: {} };
+    const closed = { kind: "closed", why: "noCluster", hasStoredCluster: true };
     await page.evaluate((update) => Reflect.get(globalThis, "raftLabPost")(update), closed);
     await page.getByRole("heading", { name: "Your cluster is not running" }).waitFor();
     await page.getByRole("button", { name: "Start Raft Cluster" }).click();
@@ -478,7 +478,7 @@ test("without a cluster it says whether there was one, and offers to start it", 
 
 test("after a run of own nodes, the empty panel offers these nodes", async () => {
   await withPage("normal", async (preview) => {
-    const closed = { kind: "closed", why: "noCluster", hadOwnNodes: true, strings: {} };
+    const closed = { kind: "closed", why: "noCluster", hadOwnNodes: true };
     await preview.page.evaluate((update) => Reflect.get(globalThis, "raftLabPost")(update), closed);
     await preview.page.getByRole("button", { name: "Start My Own Nodes" }).click();
     assert.deepEqual(await lastOf(preview, "run"), { kind: "run", command: "startOwnNodes" });
@@ -496,7 +496,7 @@ test("an update that it cannot understand is told, and the page stays", async ()
 
 test("the page takes an update only from its host", async () => {
   await withPage("normal", async ({ page, post }) => {
-    const closed = { kind: "closed", why: "noCluster", strings: {} } as const;
+    const closed = { kind: "closed", why: "noCluster" } as const;
     await page.evaluate((data) => {
       postMessage(data, "*");
       dispatchEvent(new MessageEvent("message", { data, origin: "null" }));
@@ -656,7 +656,7 @@ test("the menu has no empty key cap, and the page without a cluster has the lab'
     await page.locator(".toolbar .more").click();
     const keys = await page.locator(".menu kbd").allTextContents();
     assert(keys.length > 0 && !keys.includes(""), keys.join());
-    await preview.post({ kind: "closed", why: "noCluster", strings: {} });
+    await preview.post({ kind: "closed", why: "noCluster" });
     await page.locator(".closed-picture").waitFor();
     assert.equal(await page.locator(".empty-node").count(), 3);
   });

@@ -27,7 +27,7 @@ const setsByPath = [
   [/^(?:syntaxes|test\/vscode|test\/window)\//, [...inNode, "all-vscode"]],
   [/^src\/commands\//, [...inNode, "all-pages", "all-vscode"]],
   [/^src\/(?:platform|rules|(?:hosts|entries)\/cli)\//, [...inNode, "all-programs"]],
-  [/^(?:src|l10n|scenarios|test\/(?:unit|commands|fixtures|regexes))\//, inNode],
+  [/^(?:src|scenarios|test\/(?:unit|commands|fixtures|regexes))\//, inNode],
 ];
 
 /**

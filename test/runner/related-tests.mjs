@@ -8,7 +8,7 @@ export const wholeTreeTests = [
   "test/unit/architecture.test.ts",
   "test/unit/command-table.test.ts",
   "test/unit/documents.test.ts",
-  "test/unit/hosts/vscode/l10n.test.ts",
+  "test/unit/hosts/vscode/manifest-texts.test.ts",
   "test/unit/lab-steps.test.ts",
   "test/unit/readme-figures.test.ts",
   "test/unit/reference.test.ts",

@@ -5,7 +5,6 @@ import { partitionSides } from "../../src/views/panel/cluster/partition.ts";
 import type { PanelPicture } from "../../src/views/panel/index.ts";
 import { messagePosition } from "../../src/views/panel/ring/message-position.ts";
 import { PanelSession, sessionOptionsOf } from "../../src/views/presenter/index.ts";
-import { inEnglish } from "../../src/views/wording/sentences/index.ts";
 
 /** What the simple picture shows at each beat of a run, in short texts. Nodes are in their order. */
 export async function beatFacts(source: RunSource<unknown>) {
@@ -47,7 +46,7 @@ function factsOf(picture: PanelPicture) {
     text: beat.text,
     parts: parts.join(" "),
     roles: each(({ life, role }) => (life === "running" ? role : "down")),
-    labels: each((node) => formatSceneNode(node, scene, picture, inEnglish).label, ", "),
+    labels: each((node) => formatSceneNode(node, scene, picture).label, ", "),
     terms: each(({ currentTerm }) => currentTerm),
     values: each(({ id }) => values[id] || "-"),
     /** An entry that is not final stands in brackets. */

@@ -2,7 +2,6 @@ import type { Action, Member } from "../../src/cluster/index.ts";
 import { runningCluster, type Lab } from "../../src/commands/index.ts";
 import { untilAborted } from "../../src/run/index.ts";
 import type { TraceEvent } from "../../src/trace/index.ts";
-import { inEnglish } from "../../src/views/wording/sentences/index.ts";
 
 /**
  * Starts the user's own cluster, without sockets and files: it has these events, and then stands still. `actions` are
@@ -33,7 +32,7 @@ export async function startReplayedCluster(
   };
   const own = await lab.start({
     signal: new AbortController().signal,
-    open: () => Promise.resolve(Reflect.apply(runningCluster, undefined, [source, {}, inEnglish])),
+    open: () => Promise.resolve(Reflect.apply(runningCluster, undefined, [source, {}])),
   });
   return { own, actions };
 }

@@ -16,7 +16,6 @@ import type { Report } from "../../src/features/teaching/report/model.ts";
 import { readReportSource } from "../../src/features/teaching/report/node/read-report-source.ts";
 import { reportOfClusterHistory } from "../../src/features/teaching/report/report-of-cluster-history.ts";
 import { leaderIn, type TraceEvent } from "../../src/trace/index.ts";
-import { inEnglish } from "../../src/views/wording/sentences/index.ts";
 import { WrittenCluster } from "../logs/written-cluster.ts";
 
 const timing = { electionTimeoutMillis: { min: 1200, max: 4800 }, heartbeatMillis: 600 };
@@ -128,7 +127,6 @@ export class RestartableCluster {
     assert(source.kind === "source");
     const clusterHistory = await openClusterHistory(await listClusterHistoryFiles(this.folder));
     const report: Report = reportOfClusterHistory(clusterHistory, source.lab, {
-      t: inEnglish,
       draw: ({ width }) => ({
         svg: `<svg xmlns="http://www.w3.org/2000/svg"/>`,
         width,

@@ -457,12 +457,7 @@ export function savedPageState({ opened }: Sample, selection: Selection | null):
  */
 export function openSample(name: string, selection: unknown): Sample {
   if (name === "empty") {
-    const opened: PanelUpdate = {
-      kind: "closed",
-      why: "noCluster",
-      hasLastRun: true,
-      strings: {},
-    };
+    const opened: PanelUpdate = { kind: "closed", why: "noCluster", hasLastRun: true };
     return { opened, respond: () => undefined };
   }
   const [base = "", look] = name.split("-");

@@ -2,7 +2,6 @@ import assert from "node:assert/strict";
 import type { Message } from "../../src/raft/index.ts";
 import { createHeadline } from "../../src/views/panel/cluster/headline.ts";
 import type { PanelPicture, Selection } from "../../src/views/panel/index.ts";
-import { inEnglish } from "../../src/views/wording/sentences/index.ts";
 import { SampleCluster, type SampleRun } from "./sample-pictures.ts";
 
 // Stages short stories in a simulator, and reads what the panel says about them.
@@ -21,7 +20,7 @@ export function rowsOf(run: SampleRun): readonly string[] {
   });
 }
 
-export const notesOf = (run: SampleRun) => createHeadline(pictureOf(run), inEnglish).notes;
+export const notesOf = (run: SampleRun) => createHeadline(pictureOf(run)).notes;
 
 export function cardOf(run: SampleRun, selection: Selection): PanelPicture["detail"] {
   run.session.select(selection);

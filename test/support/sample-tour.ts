@@ -9,7 +9,6 @@ import {
 } from "../../src/features/teaching/tour/index.ts";
 import type { BeatPicture, PanelUpdate, SourceInfo } from "../../src/views/panel/index.ts";
 import { PanelSession, sessionOptionsOf } from "../../src/views/presenter/index.ts";
-import { inEnglish } from "../../src/views/wording/sentences/index.ts";
 
 export interface SampleBeat {
   readonly beat: BeatPicture;
@@ -25,7 +24,7 @@ export async function sampleTour(
   fromHost: Partial<SourceInfo> = {},
 ): Promise<readonly SampleBeat[]> {
   const sources: readonly RunSource<unknown>[] =
-    of === "tour" ? tourSources(inEnglish) : [paperTourSource(inEnglish, true)];
+    of === "tour" ? tourSources() : [paperTourSource(true)];
   const runs = sources.map((source) => new Run(source));
   for (const run of runs) await run.start(new AbortController().signal);
   const guided = (own: BeatPicture | null) => tour.picture(own);
@@ -46,7 +45,7 @@ export async function sampleTour(
       return sessions.get(shown);
     },
   };
-  const end = { points: tourTakeaways(inEnglish), onChapterEnd: () => {} };
+  const end = { points: tourTakeaways(), onChapterEnd: () => {} };
   const tour: Tour = new Tour({ runs, panel, ...(of === "tour" && { end }) });
   return Array.from({ length: tour.count }, (_, at) => {
     const visit = () => {

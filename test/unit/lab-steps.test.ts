@@ -12,7 +12,6 @@ import {
   stepGuides,
 } from "../../src/features/teaching/checklist/steps.ts";
 import { labQuestions } from "../../src/features/teaching/report/index.ts";
-import { createTranslator } from "../../src/views/wording/index.ts";
 
 // The walkthrough and the numbered steps of two pages come from src/features/teaching/checklist/steps.ts.
 // UPDATE=1 writes them again. Only the descriptions of the pictures are written in package.nls.json itself.
@@ -24,8 +23,8 @@ const readTexts = () =>
 
 const steps = labStepsOf(defaultLabTask).map((id) => ({
   id,
-  title: labStepTitle(id, defaultLabTask, createTranslator({})),
-  question: labQuestions(createTranslator({}))[id],
+  title: labStepTitle(id, defaultLabTask),
+  question: labQuestions()[id],
   text: stepGuides[id] ?? assert.fail(`the step ${id} has no guide`),
 }));
 const allSteps = [...steps, { id: "extra", ...extraStep }];

@@ -93,7 +93,7 @@ const mainLayers: readonly Layer[] = [
   },
   {
     folder: "views/wording",
-    job: "translated texts, times, diagnoses, the Markdown escaper",
+    job: "times, diagnoses, the Markdown escaper",
     imports: ["raft", "cluster", "platform", "rules"],
   },
   {

@@ -5,7 +5,6 @@ import {
   PuzzleAttempt,
   type Level,
 } from "../../src/features/teaching/puzzles/index.ts";
-import { createTranslator } from "../../src/views/wording/index.ts";
 
 const maxMoves = 60;
 
@@ -51,7 +50,7 @@ function playOut(game: Game, { puzzle }: Level, random: RandomGenerator, lines: 
   }
   let deadEnd: string | null = null;
   while (lines.length < maxMoves) {
-    deadEnd ??= explainDeadEnd(game, createTranslator({}));
+    deadEnd ??= explainDeadEnd(game);
     const moves = game.moves();
     const newest = moves.filter(({ kind }) => kind === "deliver").slice(-4);
     const move = random.pick(newest.length > 0 && random.happens(0.6) ? newest : moves);
@@ -67,7 +66,7 @@ function playOut(game: Game, { puzzle }: Level, random: RandomGenerator, lines: 
 
 /** Makes the screen and the film of a win that nobody has planned. */
 async function showWin(level: Level, lines: readonly string[]): Promise<void> {
-  const attempt = new PuzzleAttempt(level, createTranslator({}));
+  const attempt = new PuzzleAttempt(level);
   for (const line of lines) attempt.move(line);
   if (attempt.screen.win === null) throw new Error("the screen shows no win");
   if (level.ignoring.length === 0) return;

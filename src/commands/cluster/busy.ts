@@ -3,11 +3,11 @@ import type { CommandContext } from "../lab/command.ts";
 
 export function refuseBusy({ host, lab }: Pick<CommandContext, "host" | "lab">): Refused {
   if (lab.started.kind !== "running") {
-    return host.refuse(host.t("A cluster is still starting or stopping. Try again in a moment."));
+    return host.refuse("A cluster is still starting or stopping. Try again in a moment.");
   }
   return host.refuse(
-    host.t("A cluster is already running. Stop it first."),
-    { label: host.t("Show Cluster Panel"), command: "raftLab.showPanel" },
-    { label: host.t("Stop Raft Cluster"), command: "raftLab.stopCluster" },
+    "A cluster is already running. Stop it first.",
+    { label: "Show Cluster Panel", command: "raftLab.showPanel" },
+    { label: "Stop Raft Cluster", command: "raftLab.stopCluster" },
   );
 }

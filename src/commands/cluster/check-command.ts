@@ -1,6 +1,5 @@
 import { replaceIdsWithNames } from "../../views/wording/sentences/index.ts";
 import type { Checked } from "../host/command-results.ts";
-import type { Host } from "../host/host.ts";
 import type { ClusterCall } from "./cluster-call.ts";
 import { checkSummary, differenceLineNumber, formatFileDifference } from "./check-summary.ts";
 import { differenceText } from "./difference-text.ts";
@@ -16,10 +15,7 @@ export async function checkCluster(
   { running, host }: ClusterCall,
 ): Promise<Checked | undefined> {
   const { cluster, files, watch, format } = running;
-  const comparing = host.t(
-    "Comparing the files of {0}",
-    formatNodeCount(cluster.members.length, host.t),
-  );
+  const comparing = `Comparing the files of ${formatNodeCount(cluster.members.length)}`;
   const differences = await host.withProgressIfLong(comparing, async (signal) => {
     try {
       return (await files?.compareFiles(signal)) ?? [];
@@ -37,7 +33,7 @@ export async function checkCluster(
     return { node, file, text, line: differenceLineNumber(difference), firstEntry };
   });
   for (const each of formatted) host.output.warn(formatFileDifference(each, format));
-  if (formatted.length > 0) host.output.info(editedFileHint(host));
+  if (formatted.length > 0) host.output.info(editedFileHint());
   const found = findings.map(({ code, text }) => ({
     check: code,
     text: replaceIdsWithNames(text, format),
@@ -61,8 +57,6 @@ export async function checkCluster(
 }
 
 /** Tells when a changed file is written anew. Until then, the user can look at the change. */
-function editedFileHint({ t }: Host): string {
-  return t(
-    "If you edit a .log, .storage or .state_machine, your version stays until the node next writes to it. The node then renames your version to end in .differs, and writes the file again.",
-  );
+function editedFileHint(): string {
+  return "If you edit a .log, .storage or .state_machine, your version stays until the node next writes to it. The node then renames your version to end in .differs, and writes the file again.";
 }

@@ -39,27 +39,22 @@ export function checkSummary(
   format: FormatContext,
 ): CheckNotification {
   const more = findings.length + differences.length - 1;
-  const withMore = (text: string): string =>
-    more > 0 ? format.t("{0} (And {1} more.)", text, more) : text;
+  const withMore = (text: string): string => (more > 0 ? `${text} (And ${more} more.)` : text);
   const [finding] = findings;
   if (finding !== undefined) {
-    const text = withMore(format.t("A rule of Raft is broken: {0}", finding));
-    return { severity: "error", text, offers: [showOutputAction(format)] };
+    const text = withMore(`A rule of Raft is broken: ${finding}`);
+    return { severity: "error", text, offers: [showOutputAction()] };
   }
   const [difference] = differences;
-  const noViolationText = format.t("No rule was broken in {0} events.", events);
+  const noViolationText = `No rule was broken in ${events} events.`;
   if (difference === undefined) {
-    const text = format.t(
-      "No rule was broken in {0} events, and the files of {1} agree.",
-      events,
-      formatNodeCount(nodes, format.t),
-    );
+    const text = `No rule was broken in ${events} events, and the files of ${formatNodeCount(nodes)} agree.`;
     return { severity: "information", text: nodes === 0 ? noViolationText : text, offers: [] };
   }
   return {
     severity: differences.some(isSourceOfTruth) ? "error" : "warning",
     text: `${withMore(formatFileDifference(difference, format))} ${noViolationText}`,
-    offers: [...openLineActions(difference, format), showOutputAction(format)],
+    offers: [...openLineActions(difference), showOutputAction()],
   };
 }
 
@@ -73,7 +68,7 @@ export function formatFileDifference(
   { node, file, text }: FormattedDifference,
   format: FormatContext,
 ): string {
-  return format.t("{0}: {1} {2}", format.nameOf(node), file, text);
+  return `${format.nameOf(node)}: ${file} ${text}`;
 }
 
 /** Null if no single line shows the difference. */
@@ -82,13 +77,13 @@ export function differenceLineNumber(difference: Difference): number | null {
 }
 
 /** A button that opens the log at the line. */
-function openLineActions(
-  { node, file, line, firstEntry }: FormattedDifference,
-  format: FormatContext,
-): readonly NotificationAction[] {
+function openLineActions({
+  node,
+  file,
+  line,
+  firstEntry,
+}: FormattedDifference): readonly NotificationAction[] {
   if (line === null || !file.endsWith(".log")) return [];
   const argument = { node, index: firstEntry + line - 1 };
-  return [
-    { label: format.t("Open Line {0}", line), command: "raftLab.openReplicatedLog", argument },
-  ];
+  return [{ label: `Open Line ${line}`, command: "raftLab.openReplicatedLog", argument }];
 }

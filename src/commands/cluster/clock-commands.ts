@@ -13,14 +13,14 @@ export function pauseCluster(
   _raw: unknown,
   { running, host }: ClusterCall,
 ): Promise<Refused | undefined> {
-  return performAction(running, { kind: "pause" }, host.t("Pausing the cluster"), host);
+  return performAction(running, { kind: "pause" }, "Pausing the cluster", host);
 }
 
 export function resumeCluster(
   _raw: unknown,
   { running, host }: ClusterCall,
 ): Promise<Refused | undefined> {
-  return performAction(running, { kind: "resume" }, host.t("Resuming the cluster"), host);
+  return performAction(running, { kind: "resume" }, "Resuming the cluster", host);
 }
 
 export async function setSpeed(
@@ -29,14 +29,14 @@ export async function setSpeed(
 ): Promise<SpeedSet | Refused | undefined> {
   const speed = speedArgument(raw) ?? (await pickOrAskSpeed(running, host));
   if (speed === undefined) return undefined;
-  const title = host.t("Setting the speed");
+  const title = "Setting the speed";
   return (await performAction(running, { kind: "setSpeed", speed }, title, host)) ?? { speed };
 }
 
 const presetSpeeds: readonly number[] = [0.1, 0.25, 0.5, 1, 2, 5, 10];
 
 async function pickOrAskSpeed(running: RunningCluster, host: Host): Promise<number | undefined> {
-  const another = { label: host.t("Another Speed…"), description: "", speed: null };
+  const another = { label: "Another Speed…", description: "", speed: null };
   const choice = await pickSpeed(presetSpeeds, running.watch.view.speed, [another], host);
   return choice?.speed === null ? askSpeed(running, host) : choice?.speed;
 }
@@ -44,8 +44,8 @@ async function pickOrAskSpeed(running: RunningCluster, host: Host): Promise<numb
 async function askSpeed(running: RunningCluster, host: Host): Promise<number | undefined> {
   const { slowest, fastest } = speedRange;
   const answer = await host.askText({
-    title: host.t("Set Speed"),
-    prompt: host.t("A factor from {0} to {1}, where 1 is normal speed.", slowest, fastest),
+    title: "Set Speed",
+    prompt: `A factor from ${slowest} to ${fastest}, where 1 is normal speed.`,
     placeholder: "0.5",
     value: "",
     validate: (text) => validate(text, running),

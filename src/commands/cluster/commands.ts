@@ -79,10 +79,10 @@ export function requireRunningCluster(
     if (running !== undefined) return command(raw, running, context);
     if (lab.state.kind !== "idle") return refuseBusy(context);
     return host.refuse(
-      host.t("No cluster is running. Start one first."),
+      "No cluster is running. Start one first.",
       host.has("raftLab.startCluster")
-        ? { label: host.t("Start Raft Cluster"), command: "raftLab.startCluster" }
-        : { label: host.t("Start Simulation"), command: "raftLab.startSimulation" },
+        ? { label: "Start Raft Cluster", command: "raftLab.startCluster" }
+        : { label: "Start Simulation", command: "raftLab.startSimulation" },
     );
   };
 }
@@ -154,9 +154,9 @@ function requireClientProtocol(kind: "submit" | "read", command: ClusterCommand)
     if (isKnown === true) return command(raw, call);
     const { about } = running.run.description;
     if (about?.kind === "ownNodes" && about.wire === "raftos")
-      return host.refuse(host.t("raftos has no clients. Your script writes and reads the values."));
+      return host.refuse("raftos has no clients. Your script writes and reads the values.");
     return host.refuse(refusalText({ kind: "noClient" }, running.format), {
-      label: host.t("Open raft-nodes.jsonc"),
+      label: "Open raft-nodes.jsonc",
       command: "raftLab.openNodesFile",
     });
   });

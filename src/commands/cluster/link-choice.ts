@@ -46,35 +46,31 @@ export async function pickLink(
     ...(all === undefined ? [] : [{ label: all, link: null }]),
     ...pairs.filter(among).map((link) => ({
       label: `${format.nameOf(link.from)} – ${format.nameOf(link.to)}`,
-      description: statusText(link, running, host),
+      description: statusText(link, running),
       link,
     })),
   ];
-  const placeholder = host.t("Which link?");
+  const placeholder = "Which link?";
   return (await host.pickOne({ title, placeholder, items, active: items[0] }))?.link;
 }
 
 /** Tells whether a link is cut or disturbed. The text is empty if it is neither. */
-function statusText(
-  { from, to }: DirectedLink,
-  { watch, format }: RunningCluster,
-  { t }: Host,
-): string {
+function statusText({ from, to }: DirectedLink, { watch, format }: RunningCluster): string {
   const { view } = watch;
   const directions = linkDirections({ from, to });
   const cut = directions.filter((direction) =>
     view.cutLinks.has(linkName(direction.from, direction.to)),
   );
   const [only] = cut;
-  if (cut.length === 2) return t("cut");
+  if (cut.length === 2) return "cut";
   if (only !== undefined) {
-    return t("cut from {0} to {1}", format.nameOf(only.from), format.nameOf(only.to));
+    return `cut from ${format.nameOf(only.from)} to ${format.nameOf(only.to)}`;
   }
   const hasLinkFault = directions.some((direction) => {
     const found = findLinkFault(view, direction.from, direction.to);
     return found !== undefined && (found.delay.max > 0 || found.loss > 0);
   });
-  return hasLinkFault ? t("slow or lossy") : "";
+  return hasLinkFault ? "slow or lossy" : "";
 }
 
 /** Asks the user whether both directions of a link are meant, or only one. */
@@ -92,16 +88,12 @@ export async function pickLinkDirection(
 ): Promise<readonly DirectedLink[] | undefined> {
   const both = linkDirections(link);
   const items = [
-    { label: host.t("Both ways"), ways: both },
+    { label: "Both ways", ways: both },
     ...both.map((direction) => ({
-      label: host.t(
-        "Only from {0} to {1}",
-        format.nameOf(direction.from),
-        format.nameOf(direction.to),
-      ),
+      label: `Only from ${format.nameOf(direction.from)} to ${format.nameOf(direction.to)}`,
       ways: [direction],
     })),
   ];
-  const placeholder = host.t("Which direction?");
+  const placeholder = "Which direction?";
   return (await host.pickOne({ title, placeholder, items, active: items[0] }))?.ways;
 }

@@ -28,12 +28,11 @@ export async function pickLinkFault(
   const { heartbeatMillis, electionTimeoutMillis } = timing ?? paperTiming;
   const slow = { min: heartbeatMillis / 2, max: heartbeatMillis * 2 };
   const verySlow = { min: electionTimeoutMillis.min, max: electionTimeoutMillis.max };
-  const formatDelay = ({ min, max }: LinkFaultOptions["delay"]) =>
-    host.t("delayed by {0} to {1} ms", min, max);
+  const formatDelay = ({ min, max }: LinkFaultOptions["delay"]) => `delayed by ${min} to ${max} ms`;
   const items: readonly LinkFaultItem[] = [
-    { label: host.t("Slow"), description: formatDelay(slow), linkFault: { delay: slow, loss: 0 } },
+    { label: "Slow", description: formatDelay(slow), linkFault: { delay: slow, loss: 0 } },
     {
-      label: host.t("Too slow for elections"),
+      label: "Too slow for elections",
       description: formatDelay(verySlow),
       linkFault: { delay: verySlow, loss: 0 },
     },
@@ -41,30 +40,30 @@ export async function pickLinkFault(
     ...(running.isOwnProgram
       ? [
           {
-            label: host.t("Slow enough to pick a message"),
-            description: host.t("delayed by {0} s", delayForPicking.max / 1000),
+            label: "Slow enough to pick a message",
+            description: `delayed by ${delayForPicking.max / 1000} s`,
             linkFault: { delay: delayForPicking, loss: 0 },
           },
         ]
       : []),
     {
-      label: host.t("Lossy"),
-      description: host.t("one message in five is lost"),
+      label: "Lossy",
+      description: "one message in five is lost",
       linkFault: { delay: noDelay, loss: 0.2 },
     },
     {
-      label: host.t("Very lossy"),
-      description: host.t("half of the messages are lost"),
+      label: "Very lossy",
+      description: "half of the messages are lost",
       linkFault: { delay: noDelay, loss: 0.5 },
     },
     {
-      label: host.t("Back to normal"),
-      description: host.t("no delay and no loss"),
+      label: "Back to normal",
+      description: "no delay and no loss",
       linkFault: { delay: noDelay, loss: 0 },
     },
-    { label: host.t("Custom Delay and Loss…"), linkFault: null },
+    { label: "Custom Delay and Loss…", linkFault: null },
   ];
-  const placeholder = host.t("What should happen to these messages from now on?");
+  const placeholder = "What should happen to these messages from now on?";
   const choice = await host.pickOne({ title, placeholder, items, active: items[0] });
   return choice?.linkFault === null ? askLinkFault(title, running, host) : choice?.linkFault;
 }
@@ -76,7 +75,7 @@ async function askLinkFault(
 ): Promise<LinkFaultOptions | undefined> {
   const delay = await host.askText({
     title,
-    prompt: host.t("The extra delay in milliseconds: one number, or a range such as 200-800."),
+    prompt: "The extra delay in milliseconds: one number, or a range such as 200-800.",
     placeholder: "200-800",
     value: "",
     validate: (text) => {
@@ -93,15 +92,11 @@ async function askLinkFault(
   if (delayRange === undefined) return undefined;
   const loss = await host.askText({
     title,
-    prompt: host.t("The percentage of messages that are lost."),
+    prompt: "The percentage of messages that are lost.",
     placeholder: "20",
     value: "0",
     validate: (text) =>
-      validate(
-        text,
-        parseLossPercent(text) !== undefined,
-        host.t("The number must be from 0 to 100."),
-      ),
+      validate(text, parseLossPercent(text) !== undefined, "The number must be from 0 to 100."),
     button: null,
   });
   const lossRate = loss && parseLossPercent(loss.text);

@@ -34,21 +34,17 @@ export async function chooseBranchOrPresent(
   closeSignal: AbortSignal,
 ): Promise<"branch" | "present" | undefined> {
   if (isSimulated) return "branch";
-  const { t } = host;
   const branch = {
-    label: t("At the Moment Shown"),
-    description: t("in a simulated branch; your cluster is not changed"),
+    label: "At the Moment Shown",
+    description: "in a simulated branch; your cluster is not changed",
     where: "branch",
   } as const;
   const present = {
-    label: t("Now, in Your Cluster"),
-    description: t("returns to the present"),
+    label: "Now, in Your Cluster",
+    description: "returns to the present",
     where: "present",
   } as const;
-  const question = {
-    title: t("The panel shows the past"),
-    placeholder: t("When should this happen?"),
-  };
+  const question = { title: "The panel shows the past", placeholder: "When should this happen?" };
   const both = caller === "panel" ? [branch, present] : [present, branch];
   const items = isOwnProgram ? [present] : both;
   return (await host.pickOne({ ...question, items, active: undefined, closeSignal }))?.where;
@@ -69,7 +65,7 @@ export function refuseWhileOtherRunShown(
   kind: OtherRunKind,
   { host, lab, panel }: CallContext,
 ): Refused {
-  const notice = runNotice(panel.run, lab, host.t, kind);
+  const notice = runNotice(panel.run, lab, kind);
   invariant(notice?.wayBack !== undefined, "another run can be closed");
   return host.refuse(notice.text, notice.wayBack);
 }

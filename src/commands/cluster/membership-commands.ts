@@ -25,7 +25,7 @@ export async function addNode(
   const as = voterStatusArgument(raw) ?? (await chooseVoterStatus(host));
   if (as === undefined) return undefined;
   const { node, outcome } = await host.withProgressIfLong(
-    host.t("Adding a node to the cluster"),
+    "Adding a node to the cluster",
     (signal) => addMember(running, as, signal),
   );
   return reportActionFailure(outcome, running, host) ?? (node === undefined ? undefined : { node });
@@ -40,7 +40,7 @@ export async function removeNode(
   call: ClusterCall,
 ): Promise<NodeChanged | Refused | undefined> {
   const { running, host } = call;
-  const title = host.t("Remove Node");
+  const title = "Remove Node";
   const named = nodeArgument(raw);
   const node =
     named === null
@@ -54,7 +54,7 @@ export async function removeNode(
   if (argumentFields(raw)["isReplaced"] === true) return await replaceNode(node, call);
   if (!isConfirmedArgument(raw) && !(await confirmRemoval(node, running, host))) return undefined;
 
-  const removing = host.t("Removing {0}", format.nameOf(node));
+  const removing = `Removing ${format.nameOf(node)}`;
   const { outcome, fate } = await host.withProgressIfLong(removing, (signal) =>
     removeMember(running, node, signal),
   );
@@ -70,17 +70,14 @@ export async function removeNode(
   return { node };
 }
 
-function removalText(fate: RemovalFate, node: NodeId, { t, nameOf }: FormatContext): string {
+function removalText(fate: RemovalFate, node: NodeId, { nameOf }: FormatContext): string {
   switch (fate) {
     case "kept":
-      return t(
-        "Later leaders keep the change, but {0} is only stopped when you remove it again.",
-        nameOf(node),
-      );
+      return `Later leaders keep the change, but ${nameOf(node)} is only stopped when you remove it again.`;
     case "lost":
-      return t("The change is lost, so the members stay as they were.");
+      return "The change is lost, so the members stay as they were.";
     case "open":
-      return t("The change takes effect only if a later leader commits it.");
+      return "The change takes effect only if a later leader commits it.";
     default:
       return unreachable(fate);
   }
@@ -95,15 +92,15 @@ async function replaceNode(
   const { watch, format } = running;
   // The notification with the offer may be older than a repair of the files, or than this cluster.
   if (!hasLostDisk(watch.view.nodes.get(node)))
-    return host.refuse(host.t("{0} no longer needs to be replaced.", format.nameOf(node)));
-  const obstacle = replacementObstacle(watch.view, host);
+    return host.refuse(`${format.nameOf(node)} no longer needs to be replaced.`);
+  const obstacle = replacementObstacle(watch.view);
   if (obstacle !== undefined) {
     return host.refuse(
-      host.t("{0} was not replaced. {1}", format.nameOf(node), obstacle.text),
+      `${format.nameOf(node)} was not replaced. ${obstacle.text}`,
       ...obstacle.offers,
     );
   }
-  const isReady = await host.withProgressIfLong(host.t("Waiting for a leader"), (signal) =>
+  const isReady = await host.withProgressIfLong("Waiting for a leader", (signal) =>
     watch.until(hasReadyLeader, signal),
   );
   if (!isReady) return undefined;
@@ -115,19 +112,11 @@ async function replaceNode(
 
 function chooseVoterStatus(host: Host): Promise<"voter" | "learner" | undefined> {
   const items = [
-    {
-      label: host.t("As a voter"),
-      description: host.t("catches up, then counts towards majorities"),
-      as: "voter",
-    },
-    {
-      label: host.t("As a learner"),
-      description: host.t("receives the log, but does not vote"),
-      as: "learner",
-    },
+    { label: "As a voter", description: "catches up, then counts towards majorities", as: "voter" },
+    { label: "As a learner", description: "receives the log, but does not vote", as: "learner" },
   ] as const;
-  const title = host.t("Add Node");
-  const placeholder = host.t("Should the new node vote?");
+  const title = "Add Node";
+  const placeholder = "Should the new node vote?";
   return host.pickOne({ title, placeholder, items, active: items[0] }).then((choice) => choice?.as);
 }
 
@@ -139,20 +128,18 @@ function confirmRemoval(
   const leader = leaderIn(watch.view);
   const stays =
     files === null
-      ? host.t("The node is stopped for good, and its name is never reused.")
-      : host.t(
-          "The node is stopped for good. Its files stay in the folder, and its name is never reused.",
-        );
-  const elected = host.t("It is the leader, so the others will elect a new one.");
-  const fragile = host.t("Without it, a single crash would leave the cluster without a majority.");
+      ? "The node is stopped for good, and its name is never reused."
+      : "The node is stopped for good. Its files stay in the folder, and its name is never reused.";
+  const elected = "It is the leader, so the others will elect a new one.";
+  const fragile = "Without it, a single crash would leave the cluster without a majority.";
   const detail = [
     stays,
     ...(leader?.id === node ? [elected] : []),
     ...(survivesCrashWithout(node, watch.view, leader) ? [] : [fragile]),
   ];
   return host.confirmed({
-    question: host.t("Remove {0} from the cluster?", format.nameOf(node)),
+    question: `Remove ${format.nameOf(node)} from the cluster?`,
     detail: detail.join(" "),
-    yes: host.t("Remove"),
+    yes: "Remove",
   });
 }

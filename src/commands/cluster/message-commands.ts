@@ -11,18 +11,18 @@ import { messageArgument, millisArgument } from "./fault-arguments.ts";
 import { performAction, type ClusterControlAction } from "./perform-action.ts";
 
 export const dropMessage = messageCommand(
-  ({ t }) => t("Drop Message"),
+  () => "Drop Message",
   (message) => ({ kind: "dropMessage", message }),
 );
 
 export const duplicateMessage = messageCommand(
-  ({ t }) => t("Duplicate Message"),
+  () => "Duplicate Message",
   (message) => ({ kind: "duplicateMessage", message }),
 );
 
 /** Makes a message arrive later. If no time is given, it is held back for an election timeout. */
 export const holdMessage = messageCommand(
-  ({ t }) => t("Hold Back Message"),
+  () => "Hold Back Message",
   (message, raw, { history }) => {
     const { timing } = history.moment(history.count);
     const millis = millisArgument(raw) ?? (timing ?? paperTiming).electionTimeoutMillis.max;
@@ -71,25 +71,21 @@ async function pickMessage(
   const { inFlight } = history.moment(history.count);
   const items = [...inFlight].map(([id, { message, original }]): MessageItem => ({
     label: `${format.nameOf(message.from)} → ${format.nameOf(message.to)}`,
-    description: `${original?.method ?? message.kind}, ${host.t("term {0}", message.term)}, ${messageLabel(message, format)}`,
+    description: `${original?.method ?? message.kind}, term ${message.term}, ${messageLabel(message)}`,
     id,
   }));
   if (items.length === 0 && isOwnProgram) {
-    const text = host.t(
-      "The messages of your nodes arrive at once. Delay those of one link, then choose one of them.",
-    );
-    return host.refuse(text, {
-      label: host.t("Delay Messages…"),
-      command: "raftLab.disturbNetwork",
-    });
+    const text =
+      "The messages of your nodes arrive at once. Delay those of one link, then choose one of them.";
+    return host.refuse(text, { label: "Delay Messages…", command: "raftLab.disturbNetwork" });
   }
   if (items.length === 0) {
     return host.refuse(
-      host.t("No message is in flight. Pause the cluster when you see one, then try again."),
+      "No message is in flight. Pause the cluster when you see one, then try again.",
     );
   }
   const placeholder = isOwnProgram
-    ? host.t("Which message?")
-    : host.t("Which message? Pause the cluster to have time to choose.");
+    ? "Which message?"
+    : "Which message? Pause the cluster to have time to choose.";
   return (await host.pickOne({ title, placeholder, items, active: items[0] }))?.id;
 }

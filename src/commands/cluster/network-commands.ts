@@ -30,8 +30,8 @@ export async function partition(raw: unknown, { running, host }: ClusterCall): R
   if (given !== undefined)
     return changeNetwork([{ kind: "partition", groups: given }], running, host);
   const side = partitionSideArgument(raw);
-  const title = host.t("Partition Network");
-  const placeholder = host.t("Which nodes should be cut off? On the panel, Shift+click them.");
+  const title = "Partition Network";
+  const placeholder = "Which nodes should be cut off? On the panel, Shift+click them.";
   const nodes =
     side === null
       ? await pickNodes({ title, placeholder, running }, host)
@@ -39,9 +39,7 @@ export async function partition(raw: unknown, { running, host }: ClusterCall): R
   if (nodes === undefined) return undefined;
   const others = members.filter((id) => !nodes.includes(id));
   if (nodes.length === 0 || others.length === 0) {
-    return host.refuse(
-      host.t("A partition has two sides. Choose some of the nodes, but not all of them."),
-    );
+    return host.refuse("A partition has two sides. Choose some of the nodes, but not all of them.");
   }
   const isApart = (from: NodeId, to: NodeId) => nodes.includes(from) !== nodes.includes(to);
   const cuts = isolationActions(nodes, running);
@@ -52,15 +50,15 @@ export async function partition(raw: unknown, { running, host }: ClusterCall): R
   }
   return cuts.length > 0
     ? changeNetwork(cuts, running, host)
-    : host.refuse(host.t("These nodes are already cut off from the others."));
+    : host.refuse("These nodes are already cut off from the others.");
 }
 
 /** Cuts all links of a node. The other links stay as they are. */
 export async function isolateNode(raw: unknown, { running, host }: ClusterCall): Result {
   const node = await resolveOrPickNode(raw, running, host, {
-    title: host.t("Isolate Node"),
+    title: "Isolate Node",
     among: acceptAnyNode,
-    none: host.t("The cluster has no nodes."),
+    none: "The cluster has no nodes.",
   });
   if (typeof node !== "string") return node;
   const actions = isolationActions([node], running);
@@ -68,8 +66,8 @@ export async function isolateNode(raw: unknown, { running, host }: ClusterCall):
   const name = running.format.nameOf(node);
   return host.refuse(
     running.cluster.members.length === 1
-      ? host.t("{0} is the only node, so there is nothing to cut it off from.", name)
-      : host.t("{0} is already isolated.", name),
+      ? `${name} is the only node, so there is nothing to cut it off from.`
+      : `${name} is already isolated.`,
   );
 }
 
@@ -106,29 +104,23 @@ function dropMessagesOnCutLinks(
 }
 
 export function cutLink(raw: unknown, call: ClusterCall): Result {
-  const { host } = call;
   return changeLink(raw, call, {
     kind: "cutLink",
-    title: host.t("Cut Link"),
-    none: host.t("Every link is already cut."),
+    title: "Cut Link",
+    none: "Every link is already cut.",
   });
 }
 
 export function healLink(raw: unknown, call: ClusterCall): Result {
-  const { host } = call;
-  return changeLink(raw, call, {
-    kind: "healLink",
-    title: host.t("Heal Link"),
-    none: host.t("No link is cut."),
-  });
+  return changeLink(raw, call, { kind: "healLink", title: "Heal Link", none: "No link is cut." });
 }
 
 /** Delays or loses messages, on one link or on all. */
 export async function disturbNetwork(raw: unknown, { running, host }: ClusterCall): Result {
-  const title = host.t("Delay or Lose Messages");
+  const title = "Delay or Lose Messages";
   const given = linkArgument(raw);
   const linkFault = linkFaultArgument(raw);
-  const all = host.t("All links");
+  const all = "All links";
   const link =
     given ??
     (linkFault === null ? await pickLink({ title, running, among: () => true, all }, host) : null);
@@ -204,7 +196,7 @@ async function changeNetwork(
   running: RunningCluster,
   host: Host,
 ): Result {
-  const refused = await performAll(running, actions, host.t("Changing the network"), host);
+  const refused = await performAll(running, actions, "Changing the network", host);
   return refused ?? networkStatus(running);
 }
 

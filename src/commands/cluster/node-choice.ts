@@ -47,7 +47,7 @@ export async function pickNode(
   const [only, ...others] = items;
   if (others.length === 0) return only?.node;
   const leader = leaderIn(watch.view)?.id;
-  const placeholder = host.t("Which node?");
+  const placeholder = "Which node?";
   const active = items.find(({ node }) => node === leader);
   return (await host.pickOne({ title, placeholder, items, active }))?.node;
 }
@@ -71,13 +71,13 @@ export async function pickNodes(
 }
 
 export function nodePickItems(
-  { cluster, watch, format }: RunningCluster,
+  { cluster, watch }: RunningCluster,
   among: PickNodeOptions["among"],
 ): readonly NodeItem[] {
   return cluster.members.flatMap((member): readonly NodeItem[] => {
     const node = watch.view.nodes.get(member.id);
     if (node === undefined || !among(node)) return [];
-    const { word, facts, icon, colour } = nodeSummary(node, watch.view, format.t);
+    const { word, facts, icon, colour } = nodeSummary(node, watch.view);
     const description = [word, ...facts].join(" · ");
     return [{ label: member.name, description, icon: { name: icon, colour }, node: member.id }];
   });

@@ -19,12 +19,12 @@ export async function crashNode(
   { running, host }: ClusterCall,
 ): Promise<NodeChanged | Refused | undefined> {
   const node = await resolveOrPickNode(raw, running, host, {
-    title: host.t("Crash Node"),
+    title: "Crash Node",
     among: isRunningNode,
-    none: host.t("No node is running. Restart one first."),
+    none: "No node is running. Restart one first.",
   });
   if (typeof node !== "string") return node;
-  const title = host.t("Crashing {0}", running.format.nameOf(node));
+  const title = `Crashing ${running.format.nameOf(node)}`;
   const action = { kind: "crash", node, afterWrite: true } as const;
   return (await performAction(running, action, title, host)) ?? { node };
 }
@@ -37,7 +37,7 @@ export async function restartNode(
   if (nodes === undefined || "refused" in nodes) return nodes;
   const [node] = nodes;
   if (node === undefined) return undefined;
-  const title = host.t("Restarting {0}", nodes.map(running.format.nameOf).join(", "));
+  const title = `Restarting ${nodes.map(running.format.nameOf).join(", ")}`;
   const actions = nodes.map((each) => ({ kind: "restart", node: each }) as const);
   return (
     (await performAll(running, actions, title, host)) ?? {
@@ -52,19 +52,19 @@ async function nodesToRestart(
   running: RunningCluster,
   host: Host,
 ): Promise<readonly NodeId[] | Refused | undefined> {
-  const title = host.t("Restart Node");
+  const title = "Restart Node";
   const crashed = nodePickItems(running, isCrashedNode);
   if (nodeArgument(raw) === null && crashed.length > 1) {
-    const all = { label: host.t("All Crashed Nodes"), nodes: crashed.map(({ node }) => node) };
+    const all = { label: "All Crashed Nodes", nodes: crashed.map(({ node }) => node) };
     if (argumentFields(raw)["all"] === true) return all.nodes;
     const items = [...crashed.map((item) => ({ ...item, nodes: [item.node] })), all];
-    const placeholder = host.t("Which node?");
+    const placeholder = "Which node?";
     return (await host.pickOne({ title, placeholder, items, active: undefined }))?.nodes;
   }
   const node = await resolveOrPickNode(raw, running, host, {
     title,
     among: isCrashedNode,
-    none: host.t("Every node is running. Crash one first."),
+    none: "Every node is running. Crash one first.",
   });
   return typeof node === "string" ? [node] : node;
 }
@@ -75,18 +75,18 @@ export async function crashMidWrite(
   { running, host }: ClusterCall,
 ): Promise<NodeChanged | Refused | undefined> {
   const node = await resolveOrPickNode(raw, running, host, {
-    title: host.t("Crash Node in the Middle of a Write"),
+    title: "Crash Node in the Middle of a Write",
     among: isRunningNode,
-    none: host.t("No node is running. Restart one first."),
+    none: "No node is running. Restart one first.",
   });
   if (typeof node !== "string") return node;
   const name = running.format.nameOf(node);
   const action = { kind: "crash", node, midWrite: true } as const;
-  const refused = await performAction(running, action, host.t("Crashing {0}", name), host);
+  const refused = await performAction(running, action, `Crashing ${name}`, host);
   if (refused !== undefined) return refused;
   if (running.watch.view.nodes.get(node)?.life.kind === "running") {
     host.showDoneStatus(
-      host.t("{0} will crash during its next write. Submit an entry to make it write.", name),
+      `${name} will crash during its next write. Submit an entry to make it write.`,
     );
   }
   return { node };
@@ -99,12 +99,12 @@ export async function timeOutNode(
 ): Promise<NodeChanged | Refused | undefined> {
   const leader = leaderIn(running.watch.view)?.id;
   const node = await resolveOrPickNode(raw, running, host, {
-    title: host.t("Force Election Timeout"),
+    title: "Force Election Timeout",
     among: (other) => isRunningNode(other) && other.id !== leader,
-    none: host.t("No other node is running. Restart one first."),
+    none: "No other node is running. Restart one first.",
   });
   if (typeof node !== "string") return node;
-  const title = host.t("Forcing an election timeout on {0}", running.format.nameOf(node));
+  const title = `Forcing an election timeout on ${running.format.nameOf(node)}`;
   return (
     (await performAction(running, { kind: "timeOut", node, withWrite: true }, title, host)) ?? {
       node,
@@ -119,12 +119,12 @@ export async function transferLeadershipCommand(
 ): Promise<NodeChanged | Refused | undefined> {
   const leader = leaderIn(running.watch.view)?.id;
   const node = await resolveOrPickNode(raw, running, host, {
-    title: host.t("Transfer Leadership"),
+    title: "Transfer Leadership",
     among: (other) => isRunningNode(other) && other.id !== leader,
-    none: host.t("No other node is running. Restart one first."),
+    none: "No other node is running. Restart one first.",
   });
   if (typeof node !== "string") return node;
-  const title = host.t("Transferring leadership to {0}", running.format.nameOf(node));
+  const title = `Transferring leadership to ${running.format.nameOf(node)}`;
   return (await performAction(running, { kind: "transfer", to: node }, title, host)) ?? { node };
 }
 
@@ -134,20 +134,16 @@ export async function takeSnapshot(
   { running, host }: ClusterCall,
 ): Promise<NodeChanged | Refused | undefined> {
   const node = await resolveOrPickNode(raw, running, host, {
-    title: host.t("Take Snapshot"),
+    title: "Take Snapshot",
     among: isRunningNode,
-    none: host.t("No node is running. Restart one first."),
+    none: "No node is running. Restart one first.",
   });
   if (typeof node !== "string") return node;
-  const title = host.t("Taking a snapshot of {0}", running.format.nameOf(node));
+  const title = `Taking a snapshot of ${running.format.nameOf(node)}`;
   const refused = await performAction(running, { kind: "compact", node }, title, host);
   if (refused !== undefined) return refused;
   const start = running.watch.view.nodes.get(node)?.logStart ?? 0;
-  const message = host.t(
-    "{0} took a snapshot. Its log now begins after entry {1}.",
-    running.format.nameOf(node),
-    start,
-  );
+  const message = `${running.format.nameOf(node)} took a snapshot. Its log now begins after entry ${start}.`;
   host.showDoneStatus(message);
   return { node };
 }

@@ -8,19 +8,18 @@ import {
   type NodeView,
   type TermColours,
 } from "../../trace/index.ts";
-import { roleText, type Translate } from "../../views/wording/index.ts";
+import { roleText } from "../../views/wording/index.ts";
 
 /** A node in a row of a list. As on the panel, the icon shows its role or state, and the colour its term. */
 export function nodeSummary(
   node: NodeView | undefined,
   view: ClusterView,
-  t: Translate,
 ): NodeAppearance & { readonly facts: readonly string[] } {
   const facts = [
-    ...(node === undefined ? [] : [t("term {0}", node.currentTerm)]),
-    ...(node?.life.kind === "running" ? [t("commit {0}", node.commitIndex)] : []),
+    ...(node === undefined ? [] : [`term ${node.currentTerm}`]),
+    ...(node?.life.kind === "running" ? [`commit ${node.commitIndex}`] : []),
   ];
-  return { ...appearanceOf(node, view, t), facts };
+  return { ...appearanceOf(node, view), facts };
 }
 
 interface NodeAppearance {
@@ -29,21 +28,21 @@ interface NodeAppearance {
   readonly colour: string;
 }
 
-function appearanceOf(node: NodeView | undefined, view: ClusterView, t: Translate): NodeAppearance {
+function appearanceOf(node: NodeView | undefined, view: ClusterView): NodeAppearance {
   if (node === undefined || node.life.kind === "crashed") {
-    const word = hasScriptEnded(node) ? t("script ended") : t("crashed");
+    const word = hasScriptEnded(node) ? "script ended" : "crashed";
     return { word, icon: "circle-slash", colour: "disabledForeground" };
   }
   if (node.life.kind === "failed") {
-    return { word: t("stopped by an error"), icon: "error", colour: "errorForeground" };
+    return { word: "stopped by an error", icon: "error", colour: "errorForeground" };
   }
   const { id, role, configuration, currentTerm } = node;
   const colour = termColourId(currentTerm, termColoursIn(view));
-  if (isStaleLeaderIn(view, node)) return { word: t("stale leader"), icon: "warning", colour };
+  if (isStaleLeaderIn(view, node)) return { word: "stale leader", icon: "warning", colour };
   if (role !== "follower" || isVoterItself(node)) {
-    return { word: roleText(role, t), icon: iconOf(role), colour };
+    return { word: roleText(role), icon: iconOf(role), colour };
   }
-  const word = configuration.learners.includes(id) ? t("learner") : t("not a member");
+  const word = configuration.learners.includes(id) ? "learner" : "not a member";
   return { word, icon: "circle-large-outline", colour };
 }
 

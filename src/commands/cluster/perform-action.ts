@@ -64,19 +64,13 @@ export function reportActionFailure(
       return host.refuse(refusalText({ kind: "stopped" }, format));
     case "failed": {
       const { node, failure } = outcome;
-      const text = host.t(
-        "{0} could not start: {1}",
-        format.nameOf(node),
-        failureText(failure, format),
-      );
-      const advice = withReplacementAdvice(text, node, watch.view, host);
-      return host.refuse(advice.text, ...advice.offers, showOutputAction(host));
+      const text = `${format.nameOf(node)} could not start: ${failureText(failure)}`;
+      const advice = withReplacementAdvice(text, node, watch.view);
+      return host.refuse(advice.text, ...advice.offers, showOutputAction());
     }
     case "nothingYet":
       return host.refuse(
-        host.t(
-          "The cluster is still working on this, but Raft Lab has stopped waiting for the result.",
-        ),
+        "The cluster is still working on this, but Raft Lab has stopped waiting for the result.",
       );
     case "answered":
       return host.refuse(clientResponseText(outcome.answer, format));
@@ -93,13 +87,13 @@ export function reportActionFailure(
 
 /** Why a node gives no reply. A node that is no member any more gives up its requests, even while it still runs. */
 export function unansweredText(node: NodeId, { format, history }: RunningCluster): string {
-  const { t, nameOf } = format;
-  if (history.isObserved) return t("{0} has not replied.", nameOf(node));
+  const { nameOf } = format;
+  if (history.isObserved) return `${nameOf(node)} has not replied.`;
   const view = history.view.nodes.get(node);
   const hasLeft =
     view === undefined ||
     (view.life.kind === "running" && !membersIn(view.configuration).includes(node));
   return hasLeft
-    ? t("{0} left the cluster before it could reply.", nameOf(node))
-    : t("{0} stopped before it could reply.", nameOf(node));
+    ? `${nameOf(node)} left the cluster before it could reply.`
+    : `${nameOf(node)} stopped before it could reply.`;
 }

@@ -25,7 +25,7 @@ export async function setPlaybackSpeed(
   const { slowest, fastest } = speedRange;
   const isInRange = speed >= slowest && speed <= fastest;
   if (!isInRange) {
-    return host.refuse(host.t("The speed must be between {0} and {1}.", slowest, fastest));
+    return host.refuse(`The speed must be between ${slowest} and ${fastest}.`);
   }
   session.setSpeed(speed);
   panel.refresh();

@@ -31,7 +31,7 @@ export async function readValue(
   const request = await askRead(raw, running, host);
   if (request === undefined) return undefined;
   const { node, name } = request;
-  const title = host.t("Reading: waiting for the leader to confirm the latest value");
+  const title = "Reading: waiting for the leader to confirm the latest value";
   const isOfFollower = node !== null && running.watch.view.nodes.get(node)?.role === "follower";
   abandonPausedPlan(running);
   const outcome = await host.withProgressIfLong(title, (signal) =>
@@ -63,18 +63,15 @@ async function askRead(
   const argument = readArgument(raw);
   const named = argument.node === null ? null : resolveNodeId(argument.node, running);
   if (argument.name !== undefined) return { name: argument.name, node: named };
-  const title =
-    named === null
-      ? host.t("Read Value")
-      : host.t("Read Value from {0}", running.format.nameOf(named));
+  const title = named === null ? "Read Value" : `Read Value from ${running.format.nameOf(named)}`;
   const choice = await host.pickOrType<NameItem>({
     title,
     // The entries of a student's own nodes have a form of their own, and a read names one key.
     ...(running.isOwnProgram
-      ? { placeholder: host.t("Which key? Type its name."), items: [] }
+      ? { placeholder: "Which key? Type its name.", items: [] }
       : {
-          placeholder: host.t("Which key? Choose one, or type another."),
-          items: [...recentKeyItems(running), { label: host.t("All values"), name: null }],
+          placeholder: "Which key? Choose one, or type another.",
+          items: [...recentKeyItems(running), { label: "All values", name: null }],
         }),
     typed: (name) => ({ label: name, name }),
   });
@@ -105,25 +102,25 @@ function recentKeyItems({ watch }: RunningCluster): readonly NameItem[] {
 function readText(
   { node, name, index, value }: ValueRead,
   isOfFollower: boolean,
-  { t, nameOf }: FormatContext,
+  { nameOf }: FormatContext,
 ): string {
-  const from = isOfFollower ? t("{0}, which asked the leader first", nameOf(node)) : nameOf(node);
+  const from = isOfFollower ? `${nameOf(node)}, which asked the leader first` : nameOf(node);
   if (name !== null && value === null) {
-    return t("{0} is not set (read at entry {1}, from {2})", name, index, from);
+    return `${name} is not set (read at entry ${index}, from ${from})`;
   }
   const shown = valueText(value ?? "{}", maxShownLength);
   return name === null
-    ? t("The values are {0} (read at entry {1}, from {2})", shown, index, from)
-    : t("{0} is {1} (read at entry {2}, from {3})", name, shown, index, from);
+    ? `The values are ${shown} (read at entry ${index}, from ${from})`
+    : `${name} is ${shown} (read at entry ${index}, from ${from})`;
 }
 
 /** Another program may answer with an old value, so the text only quotes it. */
 function confirmedText(
   name: string,
   { node, value }: Required<Confirmed>,
-  { t, nameOf }: FormatContext,
+  { nameOf }: FormatContext,
 ): string {
   return value === null
-    ? t("{0} says that {1} is not set.", nameOf(node), name)
-    : t("{0} says that {1} is {2}.", nameOf(node), name, valueText(value, maxShownLength));
+    ? `${nameOf(node)} says that ${name} is not set.`
+    : `${nameOf(node)} says that ${name} is ${valueText(value, maxShownLength)}.`;
 }

@@ -17,15 +17,15 @@ export function pickSpeed(
     (one, other) => one - other,
   );
   const items = speeds.map((speed): SpeedItem => ({
-    label: host.t("{0} ×", speed),
+    label: `${speed} ×`,
     description: [
-      ...(speed === 1 ? [host.t("normal speed")] : []),
-      ...(speed === currentSpeed ? [host.t("now")] : []),
+      ...(speed === 1 ? ["normal speed"] : []),
+      ...(speed === currentSpeed ? ["now"] : []),
     ].join(", "),
     speed,
   }));
-  const title = host.t("Set Speed");
-  const placeholder = host.t("How fast should timers and messages run?");
+  const title = "Set Speed";
+  const placeholder = "How fast should timers and messages run?";
   const active = items.find(({ speed }) => speed === currentSpeed);
   return host.pickOne({ title, placeholder, items: [...items, ...others], active });
 }

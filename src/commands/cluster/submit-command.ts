@@ -46,10 +46,7 @@ export async function submitEntry(
   const argument = submitArgument(raw);
   const named = argument.node === null ? null : resolveNodeId(argument.node, running);
   if (argument.text === null && ![...running.watch.view.nodes.values()].some(isRunningNode)) {
-    return host.refuse(
-      host.t("No node is running. Restart one first."),
-      ...restartActions(running, host),
-    );
+    return host.refuse("No node is running. Restart one first.", ...restartActions(running));
   }
   const entry =
     argument.text === null
@@ -71,7 +68,7 @@ async function submitTyped(
   if (typed === undefined) return undefined;
 
   const parsed = parseCommand(typed);
-  if (parsed.kind !== "command") return host.refuse(entryProblemText(parsed, typed.text, host.t));
+  if (parsed.kind !== "command") return host.refuse(entryProblemText(parsed, typed.text));
   const since = running.history.count;
   // The panel cannot be sure what became of an entry in a student's own nodes.
   const isWatched = () => !running.isOwnProgram && showsPresentOf(running, panel);
@@ -83,11 +80,7 @@ async function submitTyped(
   const stored = reportSubmitResult(submitted, submission, running, host);
   // The headline of the panel says the same.
   if (stored !== undefined && "index" in stored && !isWatched()) {
-    const statusText = host.t(
-      "Your entry is committed, as entry {0} of term {1}.",
-      stored.index,
-      stored.term,
-    );
+    const statusText = `Your entry is committed, as entry ${stored.index} of term ${stored.term}.`;
     host.showDoneStatus(statusText);
   }
   return stored;
@@ -151,8 +144,8 @@ async function submitAndWait(
   const progressTitle = () => {
     if (ending.signal.aborted || isShown()) return undefined;
     return leaderIn(watch.view) === undefined
-      ? host.t("Submitting {0}: waiting for a leader", commandText(command, 40))
-      : host.t("Submitting {0}: it is not committed yet", commandText(command, 40));
+      ? `Submitting ${commandText(command, 40)}: waiting for a leader`
+      : `Submitting ${commandText(command, 40)}: it is not committed yet`;
   };
   const showWhileTrue = (title: string) =>
     host.withProgress(title, async (signal) => {
@@ -201,11 +194,9 @@ async function offerResume(
 ): Promise<void> {
   await sleep(refusalMillis, ended);
   if (ended.aborted || !watch.view.paused || isShown()) return;
-  host.notify(
-    "information",
-    host.t("The cluster is paused. Your entry waits until you resume it."),
-    [{ label: host.t("Resume"), command: "raftLab.resumeCluster" }],
-  );
+  host.notify("information", "The cluster is paused. Your entry waits until you resume it.", [
+    { label: "Resume", command: "raftLab.resumeCluster" },
+  ]);
   await watch.until(({ paused }) => !paused, ended);
 }
 
@@ -218,10 +209,7 @@ export async function submitEntryToNode(
   const named = nodeArgument(raw);
   const node =
     named === null
-      ? await pickNode(
-          { title: host.t("Submit Entry to Node"), running, among: isRunningNode },
-          host,
-        )
+      ? await pickNode({ title: "Submit Entry to Node", running, among: isRunningNode }, host)
       : resolveNodeId(named, running);
   if (node === undefined) return undefined;
   const entry = await askEntry(node, running, host);
@@ -254,17 +242,14 @@ async function offerSuggestion(typed: TypedEntry, host: Host): Promise<TypedEntr
   const suggestion = parsed.kind === "command" ? suggestEntry(typed.text) : undefined;
   if (parsed.kind !== "command" || suggestion === undefined) return typed;
   const items = [
-    { label: valueText(parsed.command, 200), description: host.t("as typed"), entry: typed },
+    { label: valueText(parsed.command, 200), description: "as typed", entry: typed },
     {
       label: valueText(suggestion, 200),
-      description: host.t("did you mean this?"),
+      description: "did you mean this?",
       entry: entryFromInput(suggestion),
     },
   ];
-  const question = {
-    title: host.t("Submit Entry"),
-    placeholder: host.t("Which entry should be stored?"),
-  };
+  const question = { title: "Submit Entry", placeholder: "Which entry should be stored?" };
   return (await host.pickOne({ ...question, items, active: items[0] }))?.entry;
 }
 
@@ -278,21 +263,18 @@ async function askEntry(
   const placeholder = suggestNextEntry(newestCommands(running));
   for (;;) {
     const given = await host.askText({
-      title: titleOf(to, running, host),
-      prompt: host.t("An entry sets a key to a value: x=1, city=Bern or {0}.", objectEntryExample),
+      title: titleOf(to, running),
+      prompt: `An entry sets a key to a value: x=1, city=Bern or ${objectEntryExample}.`,
       placeholder,
       value,
-      validate: (text) => validate(text, host),
-      button: {
-        icon: "server",
-        tooltip: host.t("Choose the Node to Submit To"),
-      },
+      validate: (text) => validate(text),
+      button: { icon: "server", tooltip: "Choose the Node to Submit To" },
     });
     if (given === undefined) return undefined;
     value = given.text;
     if (given.kind === "text")
       return { node: to, ...entryFromInput(value.trim() === "" ? placeholder : value) };
-    const title = host.t("Submit Entry to Node");
+    const title = "Submit Entry to Node";
     to = (await pickNode({ title, running, among: isRunningNode }, host)) ?? to;
   }
 }
@@ -304,25 +286,25 @@ function newestCommands({ watch }: RunningCluster): readonly string[] {
     .flatMap((entry) => (entry.kind === "command" ? [commandText(entry.command, 40)] : []));
 }
 
-function titleOf(node: NodeId | null, { format }: RunningCluster, { t }: Host): string {
+function titleOf(node: NodeId | null, { format }: RunningCluster): string {
   return node === null
-    ? t("Submit Entry to the Leader")
-    : t("Submit Entry to {0} (Once, Without Retries)", format.nameOf(node));
+    ? "Submit Entry to the Leader"
+    : `Submit Entry to ${format.nameOf(node)} (Once, Without Retries)`;
 }
 
 /** Shows what would be stored, while the user types. */
-function validate(text: string, host: Host): TextValidation {
+function validate(text: string): TextValidation {
   const parsed = parseCommand(entryFromInput(text));
   switch (parsed.kind) {
     case "command": {
-      const message = host.t("Will be stored as {0}", valueText(parsed.command, 200));
+      const message = `Will be stored as ${valueText(parsed.command, 200)}`;
       return { isAcceptable: true, message: { message, severity: "information" } };
     }
     case "empty":
       return { isAcceptable: true, message: undefined };
     case "malformed": {
       // Every object is malformed until its last brace is typed, so this is an error only after Enter.
-      const message = entryProblemText(parsed, text, host.t);
+      const message = entryProblemText(parsed, text);
       return {
         isAcceptable: false,
         message: { message, severity: "information" },
@@ -332,7 +314,7 @@ function validate(text: string, host: Host): TextValidation {
     case "emptyObject":
     case "tooLong":
     case "tooDeep": {
-      const message = entryProblemText(parsed, text, host.t);
+      const message = entryProblemText(parsed, text);
       return { isAcceptable: false, message: { message, severity: "error" } };
     }
     default:
@@ -366,34 +348,27 @@ function reportSubmitResult(
       return { node, index, term };
     }
     case "confirmed":
-      host.showDoneStatus(host.t("{0} confirmed the write.", format.nameOf(submitted.node)));
+      host.showDoneStatus(`${format.nameOf(submitted.node)} confirmed the write.`);
       return { node: submitted.node };
     case "unknown":
       return host.refuse(
-        host.t(
-          "{0} has not confirmed the write. Look at the logs before you submit it again.",
-          format.nameOf(submitted.node),
-        ),
+        `${format.nameOf(submitted.node)} has not confirmed the write. Look at the logs before you submit it again.`,
       );
     case "cancelled":
       if (!given.isWatched())
-        host.showDoneStatus(host.t("{0} was not stored.", commandText(given.command, 40)));
+        host.showDoneStatus(`${commandText(given.command, 40)} was not stored.`);
       return undefined;
     case "notLeader": {
       const { node, leaderId } = submitted;
       if (leaderId === null) {
-        const toLeader = resubmitAction(host.t("Submit to the Leader"), typed);
+        const toLeader = resubmitAction("Submit to the Leader", typed);
         return host.refuse(
-          host.t("{0} is not the leader, and does not know who is.", format.nameOf(node)),
+          `${format.nameOf(node)} is not the leader, and does not know who is.`,
           toLeader,
         );
       }
-      const label = host.t("Submit to {0}", format.nameOf(leaderId));
-      const message = host.t(
-        "{0} is not the leader, and believes that {1} is.",
-        format.nameOf(node),
-        format.nameOf(leaderId),
-      );
+      const label = `Submit to ${format.nameOf(leaderId)}`;
+      const message = `${format.nameOf(node)} is not the leader, and believes that ${format.nameOf(leaderId)} is.`;
       return host.refuse(message, resubmitAction(label, { ...typed, node: leaderId }));
     }
     case "replaced": {
@@ -401,49 +376,43 @@ function reportSubmitResult(
       if (text !== undefined && given.isWatched()) return { refused: text };
       const name = format.nameOf(submitted.node);
       return host.refuse(
-        text ?? host.t("Another leader's entry has replaced this one on {0}.", name),
-        resubmitAction(host.t("Submit to the Leader"), typed),
+        text ?? `Another leader's entry has replaced this one on ${name}.`,
+        resubmitAction("Submit to the Leader", typed),
       );
     }
     case "busy":
       return host.refuse(
         clientResponseText(submitted, format),
-        resubmitAction(host.t("Submit Again"), typed),
+        resubmitAction("Submit Again", typed),
       );
     case "unanswered": {
       const fate = given.isOnce
-        ? host.t("The client does not resend, so it never learns whether the entry is committed.")
-        : host.t(
-            "No leader has confirmed the entry since. Look at the logs before you submit it again.",
-          );
+        ? "The client does not resend, so it never learns whether the entry is committed."
+        : "No leader has confirmed the entry since. Look at the logs before you submit it again.";
       const text = `${unansweredText(submitted.node, running)} ${fate}`;
       if (given.isOnce && given.isWatched()) return { refused: text };
       return host.refuse(text, {
-        label: host.t("Open Replicated Log"),
+        label: "Open Replicated Log",
         command: "raftLab.openReplicatedLog",
       });
     }
     case "nothingYet":
       return host.refuse(
-        host.t(
-          "The entry is not confirmed, so its outcome is unknown. It stays if a leader commits it before another one overwrites it.",
-        ),
+        "The entry is not confirmed, so its outcome is unknown. It stays if a leader commits it before another one overwrites it.",
       );
     case "stopped":
       return host.refuse(
-        host.t(
-          "The cluster was stopped before the entry was confirmed. It may or may not be committed when you start the cluster again.",
-        ),
+        "The cluster was stopped before the entry was confirmed. It may or may not be committed when you start the cluster again.",
       );
     case "stoppedUnsent":
       // The text names no entry, so that several entries get one notification. The story names each.
-      return host.refuse(host.t("Your entry was not stored: the cluster has stopped."));
+      return host.refuse("Your entry was not stored: the cluster has stopped.");
     case "noLeaderWhilePaused":
     case "noLeader":
       return refuseWithoutLeader(
         running.watch.view,
         host,
-        host.t("{0} was not stored.", commandText(given.command, 40)),
+        `${commandText(given.command, 40)} was not stored.`,
       );
     case "refused":
       return host.refuse(refusalText(submitted.reason, format));
@@ -468,9 +437,9 @@ function replacementText(
 }
 
 /** Offers to restart a node, if one is down. */
-function restartActions({ watch }: RunningCluster, { t }: Host): readonly NotificationAction[] {
+function restartActions({ watch }: RunningCluster): readonly NotificationAction[] {
   const isOneDown = [...watch.view.nodes.values()].some(isCrashedNode);
-  return isOneDown ? [{ label: t("Restart Node"), command: "raftLab.restartNode" }] : [];
+  return isOneDown ? [{ label: "Restart Node", command: "raftLab.restartNode" }] : [];
 }
 
 function resubmitAction(

@@ -20,12 +20,12 @@ export function writeFinding(
   const { code, section, text, because, at } = finding;
   const proof = [...because, at].map((event) => `\n    ${proofText(event, format)}`).join("");
   const formatted = replaceIdsWithNames(text, format);
-  const head = format.t("Finding ({0}): {1} The events that prove it:", code, formatted);
-  const consequence = format.t("Why it matters ({0}): {1}", section, detailsOf(finding));
+  const head = `Finding (${code}): ${formatted} The events that prove it:`;
+  const consequence = `Why it matters (${section}): ${detailsOf(finding)}`;
   output.error(`${head}${proof}\n    ${consequence}`);
 }
 
 function proofText(event: TraceEvent, format: FormatContext): string {
   const time = timeText(event.time);
-  return format.t("event {0}, at {1}: {2}", event.seq, time, eventText(event, format));
+  return `event ${event.seq}, at ${time}: ${eventText(event, format)}`;
 }

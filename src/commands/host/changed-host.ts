@@ -3,7 +3,6 @@ import type { Host } from "./host.ts";
 /** A host that passes everything on to `host`, except what `changes` does itself. */
 export function changedHost(host: Host, changes: Partial<Host>): Host {
   return {
-    t: host.t,
     output: host.output,
     pickOne: (options) => host.pickOne(options),
     pickSome: (options) => host.pickSome(options),

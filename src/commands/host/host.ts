@@ -1,5 +1,4 @@
 import type { PanelCommand } from "../../views/panel/index.ts";
-import type { Translate } from "../../views/wording/index.ts";
 import type { Played, Refused } from "./command-results.ts";
 import type {
   Confirmation,
@@ -18,9 +17,6 @@ import type {
  * returns undefined if the user closes it.
  */
 export interface Host {
-  /** Translates a text, and fills in its values. */
-  readonly t: Translate;
-
   pickOne<Item extends PickItem>(options: PickOptions<Item>): Promise<Item | undefined>;
   /** Lets the user tick several items, or none. */
   pickSome<Item extends PickItem>(
@@ -85,6 +81,6 @@ export type CancellableTask<Result> = (
   reportProgress: (message: string) => void,
 ) => Promise<Result>;
 
-export function showOutputAction({ t }: Pick<Host, "t">): NotificationAction {
-  return { label: t("Show Output"), command: "raftLab.showOutput" };
+export function showOutputAction(): NotificationAction {
+  return { label: "Show Output", command: "raftLab.showOutput" };
 }

@@ -1,4 +1,3 @@
-import type { Translate } from "../../views/wording/index.ts";
 import type { Host } from "./host.ts";
 import type { PickItem } from "./prompts.ts";
 
@@ -23,15 +22,14 @@ interface SizeQuestion {
 /** Asks for the size of a new cluster. The uncommon sizes are behind "Other…". */
 export async function pickSize(
   { preferred, extras = [], ...texts }: SizeQuestion,
-  host: Pick<Host, "pickOne" | "t">,
+  host: Pick<Host, "pickOne">,
 ): Promise<SizeItem | undefined> {
-  const { t } = host;
   const all = clusterSizes.map((size) => {
-    return { label: formatNodeCount(size, t), description: faultToleranceText(size, t), size };
+    return { label: formatNodeCount(size), description: faultToleranceText(size), size };
   });
   const active = all.find(({ size }) => size === preferred);
   const common = all.filter((item) => item === active || commonSizes.includes(item.size));
-  const other = { label: t("Other…"), description: t("any size from 1 to 9"), size: null };
+  const other = { label: "Other…", description: "any size from 1 to 9", size: null };
   const items = [...common, other, ...extras];
   const exactMatch = (text: string) =>
     all.find(({ size, label }) => text.startsWith(String(size)) && label.startsWith(text));
@@ -46,13 +44,13 @@ export async function pickSize(
     : chosen;
 }
 
-export function formatNodeCount(count: number, t: Translate): string {
-  return count === 1 ? t("1 node") : t("{0} nodes", count);
+export function formatNodeCount(count: number): string {
+  return count === 1 ? "1 node" : `${count} nodes`;
 }
 
 /** Tells how many crashes a cluster survives: a majority must be up (§5.1). */
-function faultToleranceText(size: number, t: Translate): string {
+function faultToleranceText(size: number): string {
   const crashes = Math.floor((size - 1) / 2);
-  if (crashes === 0) return t("cannot survive a crash");
-  return crashes === 1 ? t("survives 1 crashed node") : t("survives {0} crashed nodes", crashes);
+  if (crashes === 0) return "cannot survive a crash";
+  return crashes === 1 ? "survives 1 crashed node" : `survives ${crashes} crashed nodes`;
 }

@@ -18,9 +18,9 @@ export function hostFor(
   if (!running.isSimulated) return host;
   const isInFront = () => lab.latest === running;
   const named = (text: string) => {
-    const notice = runNotice(running.run, lab, host.t);
+    const notice = runNotice(running.run, lab);
     return notice?.wayBack?.to?.isOwnCluster === true
-      ? { text: host.t("{0}: {1}", notice.name, text), back: [notice.wayBack] }
+      ? { text: `${notice.name}: ${text}`, back: [notice.wayBack] }
       : { text, back: [] };
   };
   return changedHost(host, {

@@ -153,8 +153,7 @@ export class Lab {
     this.#latest = undefined;
     if (latest === undefined || shown === undefined) return;
     if (!this.runs.hasBranches(shown)) return this.runs.remove(shown);
-    const { t } = latest.format;
-    shown.name = this.runs.unusedName((number) => t("Earlier Run {0}", number));
+    shown.name = this.runs.unusedName((number) => `Earlier Run ${number}`);
   }
 
   /** Stops the cluster that the user started, also while a simulated one is in front. */
@@ -189,12 +188,7 @@ export class Lab {
   async #open({ open, signal }: StartOptions): Promise<RunningCluster> {
     const running = await open(AbortSignal.any([signal, this.#closing.signal]));
     this.#latest = running;
-    this.runs.add({
-      name: running.format.t("Your Cluster"),
-      run: running.run,
-      running,
-      origin: null,
-    });
+    this.runs.add({ name: "Your Cluster", run: running.run, running, origin: null });
     this.#setState({ kind: "running", running });
     this.follow(running);
     return running;

@@ -19,9 +19,9 @@ export function notifyOfProblems({ host, lab, panel }: CommandContext): { dispos
     const { text, offers } =
       node === undefined || lab.view === undefined
         ? { text: first, offers: [] }
-        : withReplacementAdvice(first, node, lab.view, host);
-    const message = more === 0 ? text : host.t("{0} (And {1} more.)", text, more);
-    host.notify(severity, message, [...offers, showOutputAction(host)]);
+        : withReplacementAdvice(first, node, lab.view);
+    const message = more === 0 ? text : `${text} (And ${more} more.)`;
+    host.notify(severity, message, [...offers, showOutputAction()]);
   });
   lab.onDidHappen(({ running, what }) => {
     if (what.kind !== "noticed" && what.kind !== "failed") return;
@@ -36,7 +36,7 @@ export function notifyOfProblems({ host, lab, panel }: CommandContext): { dispos
       what.kind === "noticed" && what.notice.kind === "tailCut" ? what.notice.file : undefined;
     notifier.notify(
       level,
-      cutFile === undefined ? text : host.t("{0} They are kept in {1}.cut.", text, cutFile),
+      cutFile === undefined ? text : `${text} They are kept in ${cutFile}.cut.`,
     );
   });
   lab.onDidFind(({ running, what }) => {
@@ -45,8 +45,8 @@ export function notifyOfProblems({ host, lab, panel }: CommandContext): { dispos
     if (showsPresentOf(running, panel)) return;
     const formatted = replaceIdsWithNames(what.text, running.format);
     if (what.certainty === "proved") {
-      notifier.notify("error", host.t("A rule of Raft is broken: {0}", formatted));
-    } else notifier.notify("warning", host.t("A rule of Raft may be broken: {0}", formatted));
+      notifier.notify("error", `A rule of Raft is broken: ${formatted}`);
+    } else notifier.notify("warning", `A rule of Raft may be broken: ${formatted}`);
   });
   return { dispose: () => notifier.clear() };
 }

@@ -81,12 +81,7 @@ export abstract class Panel {
     this.#host = host;
     this.#pump = new PanelPump({
       session: () => this.session,
-      closed: () => ({
-        kind: "closed",
-        ...this.withoutRun(),
-        ...limitsOf(host),
-        strings: this.strings(),
-      }),
+      closed: () => ({ kind: "closed", ...this.withoutRun(), ...limitsOf(host) }),
       post: (update) => {
         this.#offers.update();
         return this.post(
@@ -99,9 +94,9 @@ export abstract class Panel {
         host.output.error(error instanceof Error ? error : String(error));
         const text =
           limitsOf(host).lacking === undefined
-            ? host.t("The cluster panel stopped working. Close it and open it again.")
-            : host.t("The cluster panel stopped working. Load the page again.");
-        host.notify("error", text, [showOutputAction(host)]);
+            ? "The cluster panel stopped working. Close it and open it again."
+            : "The cluster panel stopped working. Load the page again.";
+        host.notify("error", text, [showOutputAction()]);
       },
       now: () => performance.now(),
     });
@@ -133,8 +128,6 @@ export abstract class Panel {
     readonly hadOwnNodes?: boolean;
     readonly hasStoredCluster?: boolean;
   };
-  /** The translations of all texts. The page looks up those that it needs. */
-  protected abstract strings(): Readonly<Record<string, string>>;
   /** Whether the panel comes to the front when a cluster starts. */
   protected abstract opensWithCluster(): boolean;
 
@@ -310,8 +303,6 @@ export abstract class Panel {
           this.#lab.running?.cluster.isPlayingPlan === true && { isPlayingFuture: true }),
       }),
       guided: (own) => this.guideOf(run)?.picture(own) ?? own,
-      t: this.#host.t,
-      strings: this.strings(),
       runs: () => this.#lab.runs.all,
       ...(playedToEnd && { playedToEnd }),
     });
@@ -326,7 +317,7 @@ export abstract class Panel {
   }
 
   #wayBackFrom(run: Run): Pick<SourceInfo, "wayBack"> {
-    const wayBack = runNotice(run, this.#lab, this.#host.t)?.wayBack;
+    const wayBack = runNotice(run, this.#lab)?.wayBack;
     return wayBack?.to === undefined ? {} : { wayBack: { ...wayBack.to, label: wayBack.label } };
   }
 

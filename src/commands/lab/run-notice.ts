@@ -1,6 +1,5 @@
 import { unreachable } from "../../raft/index.ts";
 import type { Run } from "../../run/index.ts";
-import type { Translate } from "../../views/wording/index.ts";
 import type { NotificationAction } from "../host/host.ts";
 import type { Lab } from "./lab.ts";
 import type { ShownRun } from "./open-runs.ts";
@@ -28,27 +27,26 @@ export interface WayBack extends NotificationAction {
 export function runNotice(
   run: Run | undefined,
   lab: Lab,
-  t: Translate,
   kind: OtherRunKind | null = null,
 ): RunNotice | undefined {
   const [shown, own] = [lab.runs.of(run), ownRun(lab)];
   const isEarlier = shown?.running?.isSimulated === false && shown !== own;
-  if (isEarlier && own !== undefined) return inPlaceOf(own, shown.name, t);
-  if (kind !== null) return otherRunNotice(kind, t);
+  if (isEarlier && own !== undefined) return inPlaceOf(own, shown.name);
+  if (kind !== null) return otherRunNotice(kind);
   if (run?.control === undefined || run.description.about?.kind !== "simulation") return undefined;
-  const name = t("{0} (simulated)", shown?.name ?? t("Simulation"));
-  if (own !== undefined) return inPlaceOf(own, name, t);
-  return { name, text: t("This is {0}.", name), wayBack: shown && wayToOriginal(shown, lab, t) };
+  const name = `${shown?.name ?? "Simulation"} (simulated)`;
+  if (own !== undefined) return inPlaceOf(own, name);
+  return { name, text: `This is ${name}.`, wayBack: shown && wayToOriginal(shown, lab) };
 }
 
-function inPlaceOf(own: ShownRun, name: string, t: Translate): RunNotice {
+function inPlaceOf(own: ShownRun, name: string): RunNotice {
   const wayBack = {
-    label: t("Back to Your Cluster"),
+    label: "Back to Your Cluster",
     command: "raftLab.showRun",
     argument: { isOwnCluster: true },
     to: { id: own.id, isOwnCluster: true },
   } as const;
-  return { name, text: t("This is {0}, not your cluster.", name), wayBack };
+  return { name, text: `This is ${name}, not your cluster.`, wayBack };
 }
 
 /** The run of the cluster that the user has started last. It may have stopped. */
@@ -62,38 +60,38 @@ export function rootRunOf(shown: ShownRun): ShownRun {
 }
 
 /** A branch of the tour has its way back above the picture. */
-function wayToOriginal(shown: ShownRun, { runs }: Lab, t: Translate): WayBack | undefined {
+function wayToOriginal(shown: ShownRun, { runs }: Lab): WayBack | undefined {
   const { id, name, isOfTour } = rootRunOf(shown);
   if (id === shown.id || isOfTour === true || runs.byId(id) === undefined) return undefined;
   const to = { id, isOwnCluster: false };
-  return { label: t("Back to the Original"), command: "raftLab.showRun", argument: name, to };
+  return { label: "Back to the Original", command: "raftLab.showRun", argument: name, to };
 }
 
-function otherRunNotice(kind: OtherRunKind, t: Translate): RunNotice {
+function otherRunNotice(kind: OtherRunKind): RunNotice {
   const notice = (name: string, advice: string, wayBack: WayBack) => ({
     name,
-    text: t("The panel shows {0}, not your cluster. {1}, then try again.", name, advice),
+    text: `The panel shows ${name}, not your cluster. ${advice}, then try again.`,
     wayBack,
   });
   switch (kind) {
     case "tour":
-      return notice(t("the guided tour"), t("End the tour"), {
-        label: t("End the Tour"),
+      return notice("the guided tour", "End the tour", {
+        label: "End the Tour",
         command: "raftLab.endTour",
       });
     case "scenario":
-      return notice(t("a lesson"), t("Close the lesson"), {
-        label: t("Close the Lesson"),
+      return notice("a lesson", "Close the lesson", {
+        label: "Close the Lesson",
         command: "raftLab.closeScenario",
       });
     case "run":
-      return notice(t("a saved run"), t("Close the run"), {
-        label: t("Close the Run"),
+      return notice("a saved run", "Close the run", {
+        label: "Close the Run",
         command: "raftLab.closeRun",
       });
     case "recording":
-      return notice(t("a recorded test"), t("Close the test"), {
-        label: t("Close the Test"),
+      return notice("a recorded test", "Close the test", {
+        label: "Close the Test",
         command: "raftLab.closeRun",
       });
     default:

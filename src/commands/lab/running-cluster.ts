@@ -80,7 +80,6 @@ export function abandonPausedPlan({ cluster, watch }: RunningCluster): void {
 export function runningCluster(
   source: RunSource & { readonly control: HostedCluster },
   files: ClusterFiles | null,
-  t: FormatContext["t"],
   options: Pick<RunOptions, "continues"> = {},
 ): RunningCluster {
   const cluster = source.control;
@@ -102,7 +101,6 @@ export function runningCluster(
     watch,
     history,
     format: {
-      t,
       nameOf: createNameLookup(cluster.known, history),
       isOwnProgram: () => isOwnProgram,
     },

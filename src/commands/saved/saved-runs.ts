@@ -19,9 +19,9 @@ export async function openWithProgress(
   name: string,
   open: FileWork<OpenedRun>,
 ): Promise<Extract<OpenedRun, { readonly kind: "run" }> | Refused | undefined> {
-  const opened = await withPercent(host, host.t("Opening {0}", name), open);
+  const opened = await withPercent(host, `Opening ${name}`, open);
   if (opened?.kind !== "refused") return opened;
-  return host.refuse(host.t("{0} cannot be opened as a run. {1}", name, opened.problem.text));
+  return host.refuse(`${name} cannot be opened as a run. ${opened.problem.text}`);
 }
 
 /** Writes a run, and shows the progress. Returns undefined if the user cancels. */
@@ -30,7 +30,7 @@ export function saveWithProgress<Result>(
   name: string,
   save: FileWork<Result>,
 ): Promise<Result | undefined> {
-  return withPercent(host, host.t("Saving {0}", name), save);
+  return withPercent(host, `Saving ${name}`, save);
 }
 
 function withPercent<Result>(host: Host, title: string, work: FileWork<Result>) {
@@ -55,7 +55,7 @@ export function showOpenedRun(run: Run, panel: Panel): void {
 }
 
 export function refuseNothingToSave(host: Host): Refused {
-  return host.refuse(host.t("There is no run to save. Start a cluster or play a lesson first."));
+  return host.refuse("There is no run to save. Start a cluster or play a lesson first.");
 }
 
 /** The name that is proposed for the file of a run, without an ending. */

@@ -23,22 +23,22 @@ export async function pickScenario<Listed extends OfferedScenario>(
 ): Promise<Listed | null | undefined> {
   const { lessons, figures, rules, events, tests } = scenarioGroups(bundled);
   const paper = {
-    label: host.t("The same in the paper's words"),
-    detail: host.t("After the tour: the whole panel, the paper's terms and its sections."),
+    label: "The same in the paper's words",
+    detail: "After the tour: the whole panel, the paper's terms and its sections.",
     scenario: null,
   };
   const items: readonly ScenarioItem<Listed>[] = [
-    ...group(host.t("In the workspace"), own.toSorted(byTitle).map(withName)),
-    ...group(host.t("Lessons"), [...lessons.map(withSentence), paper]),
-    ...group(host.t("Figures from the paper"), figures.map(withSentence)),
-    ...group(host.t("What happens without a rule"), rules.map(withName)),
-    ...group(host.t("What can happen to a cluster"), events.map(withName)),
-    ...group(host.t("Tests from other projects"), tests.map(withName)),
+    ...group("In the workspace", own.toSorted(byTitle).map(withName)),
+    ...group("Lessons", [...lessons.map(withSentence), paper]),
+    ...group("Figures from the paper", figures.map(withSentence)),
+    ...group("What happens without a rule", rules.map(withName)),
+    ...group("What can happen to a cluster", events.map(withName)),
+    ...group("Tests from other projects", tests.map(withName)),
     separator(""),
-    { label: host.t("Another File…"), scenario: null },
+    { label: "Another File…", scenario: null },
   ];
-  const title = host.t("Play Lesson");
-  const placeholder = host.t("Which lesson?");
+  const title = "Play Lesson";
+  const placeholder = "Which lesson?";
   const active = items.find(({ isHeading }) => isHeading !== true);
   const chosen = await host.pickOne({ title, placeholder, items, active });
   if (chosen !== paper) return chosen?.scenario;

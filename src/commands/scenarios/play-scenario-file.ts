@@ -45,7 +45,7 @@ export async function playScenarioFile(
 ): Promise<Played | Refused | undefined> {
   const { host, panel } = context;
   const { name, text } = file;
-  const opened = await host.withProgressIfLong(host.t("Running {0}", name), async (signal) => {
+  const opened = await host.withProgressIfLong(`Running ${name}`, async (signal) => {
     try {
       return await file.open({ text, keep }, signal);
     } catch (error) {
@@ -65,7 +65,7 @@ export async function playScenarioFile(
     file.showFailures?.(outcome.failures);
     const { warning, steps, puzzle } = scenario;
     if (warning !== undefined)
-      host.notify("warning", host.t("{0}, line {1}: {2}.", name, warning.line, warning.text), []);
+      host.notify("warning", `${name}, line ${warning.line}: ${warning.text}.`, []);
     if (steps.length === 0 && puzzle === undefined)
       await goOnFromHere(
         { event: outcome.events, seed: scenario.seed },
@@ -79,11 +79,7 @@ export async function playScenarioFile(
 function reportSolution(name: string, [first]: readonly FailedLine[], host: Host): void {
   if (first === undefined) return;
   const { line, text } = first;
-  host.notify(
-    "warning",
-    host.t("The solution in {0} does not win. Line {1}: {2}.", name, line, text),
-    [],
-  );
+  host.notify("warning", `The solution in ${name} does not win. Line ${line}: ${text}.`, []);
 }
 
 async function refuseUnread(
@@ -93,7 +89,5 @@ async function refuseUnread(
 ): Promise<Refused> {
   await showProblem?.(first);
   const { line, column, text } = first;
-  return host.refuse(
-    host.t("{0} cannot be played. Line {1}, column {2}: {3}.", name, line, column, text),
-  );
+  return host.refuse(`${name} cannot be played. Line ${line}, column ${column}: ${text}.`);
 }

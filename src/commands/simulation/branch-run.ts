@@ -13,7 +13,6 @@ import {
 import type { Branched, Refused } from "../host/command-results.ts";
 import { branchArgument } from "../host/arguments.ts";
 import type { Caller } from "../host/caller.ts";
-import type { Host } from "../host/host.ts";
 import type { CallContext, CommandContext } from "../lab/command.ts";
 import type { OpenRuns, ShownRun } from "../lab/open-runs.ts";
 import type { Panel } from "../lab/panel.ts";
@@ -34,26 +33,19 @@ export async function goOnFromHere(
 ): Promise<Branched | Refused | undefined> {
   const { run, session } = panel;
   if (run === undefined || session === undefined) {
-    return host.refuse(
-      host.t("There is no run to branch from. Start a cluster or a simulation first."),
-      {
-        label: host.t("Start Simulation"),
-        command: "raftLab.startSimulation",
-      },
-    );
+    return host.refuse("There is no run to branch from. Start a cluster or a simulation first.", {
+      label: "Start Simulation",
+      command: "raftLab.startSimulation",
+    });
   }
   const { runs } = lab;
   if (runs.all.filter(({ origin }) => origin !== null).length >= maxBranches) {
-    return host.refuse(
-      host.t("{0} branches are open, which is the limit. Close one first.", maxBranches),
-    );
+    return host.refuse(`${maxBranches} branches are open, which is the limit. Close one first.`);
   }
   const { history } = run;
   if (history.isObserved) {
     return host.refuse(
-      host.t(
-        "You cannot branch from a recording: Raft Lab does not know the whole state of its nodes.",
-      ),
+      "You cannot branch from a recording: Raft Lab does not know the whole state of its nodes.",
     );
   }
   const { event, seed = newRandomSeed() } = branchArgument(raw);
@@ -61,35 +53,32 @@ export async function goOnFromHere(
   const isWhole = panel.movesByWholeSteps(caller);
   const seq = event ?? (isWhole ? showBranchPoint(caller, panel) : undefined) ?? session.seq;
   if (seq < start.seq || seq > count) {
-    const text = host.t("Choose an event from {0} to {1} to branch from.", start.seq, count);
+    const text = `Choose an event from ${start.seq} to ${count} to branch from.`;
     return host.refuse(text);
   }
   const origin = runs.of(run) ?? addOriginalRun(run, { host, lab, panel });
-  const running = await host.withProgressIfLong(
-    host.t("Branching from event {0}", seq),
-    async (signal) => {
-      try {
-        return await hostSimulation(
-          {
-            recipe: await recipeAt(origin, seq, seed, isWhole),
-            continues: { run, seq },
-            first: [
-              ...(isPausedAt(history, seq) ? [] : [pause]),
-              ...lessonSpeed(run),
-              ...speedBeforePlan(history, seq),
-            ],
-            signal,
-          },
-          { host, lab },
-        );
-      } catch (error) {
-        if (signal.aborted) return undefined;
-        throw error;
-      }
-    },
-  );
+  const running = await host.withProgressIfLong(`Branching from event ${seq}`, async (signal) => {
+    try {
+      return await hostSimulation(
+        {
+          recipe: await recipeAt(origin, seq, seed, isWhole),
+          continues: { run, seq },
+          first: [
+            ...(isPausedAt(history, seq) ? [] : [pause]),
+            ...lessonSpeed(run),
+            ...speedBeforePlan(history, seq),
+          ],
+          signal,
+        },
+        { host, lab },
+      );
+    } catch (error) {
+      if (signal.aborted) return undefined;
+      throw error;
+    }
+  });
   if (running === undefined) return undefined;
-  const name = nextBranchName(runs, host);
+  const name = nextBranchName(runs);
   runs.add({ name, run: running.run, running, origin: { of: origin, seq } });
   panel.showOtherRun(undefined);
   lab.bringToFront(running);
@@ -185,13 +174,13 @@ function isPausedAt(history: History, seq: number): boolean {
  * Adds the original run to the open runs, so that the user can return to it. It may be a scenario or a
  * saved run.
  */
-export function addOriginalRun(run: Run, { host: { t }, lab, panel }: CommandContext): ShownRun {
+export function addOriginalRun(run: Run, { lab, panel }: CommandContext): ShownRun {
   const shown = { run, running: null, origin: null };
   return panel.guideOf(run) === undefined
-    ? lab.runs.add({ ...shown, name: runName(run) ?? t("Original Run") })
-    : lab.runs.add({ ...shown, name: t("the tour"), isOfTour: true });
+    ? lab.runs.add({ ...shown, name: runName(run) ?? "Original Run" })
+    : lab.runs.add({ ...shown, name: "the tour", isOfTour: true });
 }
 
-export function nextBranchName(runs: OpenRuns, { t }: Host): string {
-  return runs.unusedName((number) => t("Branch {0}", number));
+export function nextBranchName(runs: OpenRuns): string {
+  return runs.unusedName((number) => `Branch ${number}`);
 }

@@ -26,11 +26,11 @@ export async function hostSimulation(
     signal = new AbortController().signal,
     ...options
   }: HostSimulationOptions,
-  { host, lab }: Pick<CommandContext, "host" | "lab">,
+  { lab }: Pick<CommandContext, "host" | "lab">,
 ): Promise<RunningCluster> {
   signal.throwIfAborted();
   const source = simulationSource(recipe, first, advice, options.continues?.seq ?? 0);
-  const running = runningCluster(source, null, host.t, options);
+  const running = runningCluster(source, null, options);
   lab.follow(running);
   await Promise.race([source.begun, untilAborted(signal)]);
   if (signal.aborted) await running.stop();

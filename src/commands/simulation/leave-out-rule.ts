@@ -19,8 +19,8 @@ export async function leaveOutRule(
   const { host } = context;
   const rule = ruleArgument(raw) ?? (await askRule(host));
   if (rule === undefined) return undefined;
-  if (!isRule(rule)) return host.refuse(host.t("There is no rule {0}.", rule));
-  if (omittedRuleExperiments(host)[rule].moves !== undefined) {
+  if (!isRule(rule)) return host.refuse(`There is no rule ${rule}.`);
+  if (omittedRuleExperiments()[rule].moves !== undefined) {
     return startSimulation({ size: 5, without: [rule] }, context);
   }
   return await host.playScenario(`without-${rule}`);
@@ -32,25 +32,20 @@ interface RuleItem extends PickItem {
 }
 
 async function askRule(host: Host): Promise<RuleId | undefined> {
-  const all = omittedRuleExperiments(host);
+  const all = omittedRuleExperiments();
   const group = (label: string, hasMoves: boolean): readonly RuleItem[] => [
     { label, isHeading: true },
     ...rules
       .filter(({ id }) => (all[id].moves !== undefined) === hasMoves)
       .map(({ id, section }) => {
         const { name, violation } = all[id];
-        return {
-          id,
-          label: name,
-          description: section,
-          detail: host.t("Without it, {0}", violation),
-        };
+        return { id, label: name, description: section, detail: `Without it, ${violation}` };
       }),
   ];
   const chosen = await host.pickOne({
-    title: host.t("Leave Out a Rule of Raft"),
-    placeholder: host.t("Which rule should the nodes ignore?"),
-    items: [...group(host.t("Try it yourself"), true), ...group(host.t("Watch it happen"), false)],
+    title: "Leave Out a Rule of Raft",
+    placeholder: "Which rule should the nodes ignore?",
+    items: [...group("Try it yourself", true), ...group("Watch it happen", false)],
     active: undefined,
   });
   return chosen?.id;

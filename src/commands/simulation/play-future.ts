@@ -59,7 +59,7 @@ export async function playFuture(
 }
 
 function refuseWithoutPlan(host: Host): Refused {
-  return host.refuse(host.t("Raft Lab finds no way to make this happen from the moment shown."));
+  return host.refuse("Raft Lab finds no way to make this happen from the moment shown.");
 }
 
 /** Pauses the cluster, because a plan holds only for the moment at which it was made. */

@@ -62,7 +62,7 @@ export async function repeatSimulation(
   const first = pauses && !isPaused ? [{ kind: "pause" } as const] : [];
   const more =
     start.kind === "new"
-      ? experimentAdvice(options, host)
+      ? experimentAdvice(options)
       : { continues: { run: start.of, seq: start.seq } };
   const running = await hostSimulation({ recipe, first, signal, ...more }, { host, lab }).finally(
     () => listening.dispose(),
@@ -70,9 +70,9 @@ export async function repeatSimulation(
   const { runs } = lab;
   const own =
     start.kind === "new"
-      ? { name: host.t("Simulation {0}", options.seed), origin: null }
+      ? { name: `Simulation ${options.seed}`, origin: null }
       : {
-          name: nextBranchName(runs, host),
+          name: nextBranchName(runs),
           origin: {
             of: runs.of(start.of) ?? addOriginalRun(start.of, { host, lab, panel }),
             seq: start.seq,

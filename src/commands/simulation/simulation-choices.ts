@@ -27,7 +27,7 @@ export async function resolveSimulationOptions(
   given: SimulationArgument,
   host: Host,
 ): Promise<SimulationChoice | string | undefined> {
-  const wrong = problemIn(given, host);
+  const wrong = problemIn(given);
   if (wrong !== undefined) return wrong;
   const { size } = given;
   if (size !== null) return choiceOf({ ...given, size });
@@ -38,23 +38,20 @@ export async function resolveSimulationOptions(
   return more && choiceOf({ ...given, ...more, size: answer.size });
 }
 
-function problemIn(
-  { size, seed, speed, timing, without }: SimulationArgument,
-  { t }: Host,
-): string | undefined {
-  if (size !== null && !clusterSizes.includes(size)) return t("A cluster has 1 to 9 nodes.");
+function problemIn({ size, seed, speed, timing, without }: SimulationArgument): string | undefined {
+  if (size !== null && !clusterSizes.includes(size)) return "A cluster has 1 to 9 nodes.";
   if (seed !== null && !isSeed(seed)) {
-    return t("A seed is a whole number from 0 to {0}.", maxSeed);
+    return `A seed is a whole number from 0 to ${maxSeed}.`;
   }
   const { slowest, fastest } = speedRange;
   if (speed !== null && !(speed >= slowest && speed <= fastest)) {
-    return t("The speed must be between {0} and {1}.", slowest, fastest);
+    return `The speed must be between ${slowest} and ${fastest}.`;
   }
   if (timing !== null && !isTiming(timing)) {
-    return t("The timing must be one of these: {0}.", timingNames.join(", "));
+    return `The timing must be one of these: ${timingNames.join(", ")}.`;
   }
   const unknown = without.find((id) => !isRule(id));
-  return unknown === undefined ? undefined : t("There is no rule {0}.", unknown);
+  return unknown === undefined ? undefined : `There is no rule ${unknown}.`;
 }
 
 function choiceOf(given: SimulationArgument & { readonly size: number }): SimulationChoice {
@@ -89,11 +86,11 @@ async function askSize(
   host: Host,
 ): Promise<{ readonly size: number; readonly wantsMore: boolean } | undefined> {
   const more: SizeItem = {
-    label: host.t("5 nodes, with more options…"),
-    description: host.t("choose the seed, the network, and rules to leave out"),
+    label: "5 nodes, with more options…",
+    description: "choose the seed, the network, and rules to leave out",
     size: 5,
   };
-  const texts = { title: host.t("Start Simulation"), placeholder: host.t("How many nodes?") };
+  const texts = { title: "Start Simulation", placeholder: "How many nodes?" };
   const chosen = await pickSize({ ...texts, preferred: 5, extras: [more] }, host);
   return chosen && { size: chosen.size, wantsMore: chosen === more };
 }
@@ -102,37 +99,27 @@ async function askSize(
 async function askMore(
   host: Host,
 ): Promise<Pick<SimulationArgument, "isUnreliable" | "seed" | "without"> | undefined> {
-  const title = host.t("Start Simulation");
+  const title = "Start Simulation";
   const seed = await host.askText({
     title,
-    prompt: host.t("The same seed and the same actions reproduce the run."),
-    placeholder: host.t("A whole number"),
+    prompt: "The same seed and the same actions reproduce the run.",
+    placeholder: "A whole number",
     value: String(newRandomSeed()),
     validate: (text) => ({ isAcceptable: isSeed(numberIn(text)), message: undefined }),
     button: null,
   });
   if (seed === undefined) return undefined;
   const networks = [
-    {
-      label: host.t("Reliable"),
-      description: host.t("every message arrives"),
-      isUnreliable: false,
-    },
-    {
-      label: host.t("Unreliable"),
-      description: host.t("one message in ten is lost"),
-      isUnreliable: true,
-    },
+    { label: "Reliable", description: "every message arrives", isUnreliable: false },
+    { label: "Unreliable", description: "one message in ten is lost", isUnreliable: true },
   ];
-  const placeholder = host.t("How reliable is the network?");
+  const placeholder = "How reliable is the network?";
   const network = await host.pickOne({ title, placeholder, items: networks, active: networks[0] });
   if (network === undefined) return undefined;
-  const all = omittedRuleExperiments(host);
+  const all = omittedRuleExperiments();
   const left = await host.pickSome({
     title,
-    placeholder: host.t(
-      "Select any rules that the nodes should ignore, or press Enter to keep them all.",
-    ),
+    placeholder: "Select any rules that the nodes should ignore, or press Enter to keep them all.",
     items: rules.map(({ id, section }) => ({ label: all[id].name, description: section, id })),
   });
   if (left === undefined) return undefined;

@@ -2,7 +2,6 @@ import type { Action } from "../../cluster/index.ts";
 import { newRecipe, type SimulatorOptions } from "../../sources/simulator/index.ts";
 import type { Refused, Simulated } from "../host/command-results.ts";
 import { simulationArgument } from "../host/arguments.ts";
-import type { Host } from "../host/host.ts";
 import type { CommandContext } from "../lab/command.ts";
 import { omittedRuleExperiments } from "./experiments.ts";
 import { hostSimulation } from "./host-simulation.ts";
@@ -19,10 +18,10 @@ export async function startSimulation(
   if (typeof choice === "string") return host.refuse(choice);
   const { options, speed } = choice;
   const first: readonly Action[] = speed === 1 ? [] : [{ kind: "setSpeed", speed }];
-  const advice = experimentAdvice(options, host);
+  const advice = experimentAdvice(options);
   const running = await hostSimulation({ recipe: newRecipe(options), first, ...advice }, context);
   const { seed } = options;
-  const name = host.t("Simulation {0}", seed);
+  const name = `Simulation ${seed}`;
   lab.runs.add({ name, run: running.run, running, origin: null });
   lab.bringToFront(running);
   panel.show();
@@ -30,12 +29,11 @@ export async function startSimulation(
 }
 
 /** The moves of an experiment are made for five nodes that leave out this rule alone. */
-export function experimentAdvice(
-  { size, ignoring = [] }: SimulatorOptions,
-  host: Host,
-): { readonly advice?: string } {
+export function experimentAdvice({ size, ignoring = [] }: SimulatorOptions): {
+  readonly advice?: string;
+} {
   const [rule, ...others] = ignoring;
   if (rule === undefined || others.length > 0 || size !== 5) return {};
-  const { moves } = omittedRuleExperiments(host)[rule];
+  const { moves } = omittedRuleExperiments()[rule];
   return moves === undefined ? {} : { advice: moves };
 }

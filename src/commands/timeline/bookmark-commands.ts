@@ -45,11 +45,11 @@ export async function removeBookmark(
   const { bookmarks } = session;
   const given = bookmarkArgument(raw).seq;
   if (given !== null && bookmarks.at(given) === undefined) {
-    return host.refuse(host.t("There is no bookmark at event {0}.", given));
+    return host.refuse(`There is no bookmark at event ${given}.`);
   }
   if (bookmarks.items.length === 0) return refuseWithoutBookmark(host);
   const here = given ?? (bookmarks.at(session.seq) === undefined ? null : session.seq);
-  const seq = here ?? (await chosenBookmark(host.t("Remove Bookmark"), session, host))?.seq;
+  const seq = here ?? (await chosenBookmark("Remove Bookmark", session, host))?.seq;
   if (seq === undefined) return undefined;
   const removed = bookmarks.remove(seq);
   panel.refresh();
@@ -74,10 +74,10 @@ export async function goToBookmark(
   const { seq } = bookmarkArgument(raw);
   const named = seq === null ? undefined : session.bookmarks.at(seq);
   if (seq !== null && named === undefined) {
-    return host.refuse(host.t("There is no bookmark at event {0}.", seq));
+    return host.refuse(`There is no bookmark at event ${seq}.`);
   }
   if (session.bookmarks.items.length === 0) return refuseWithoutBookmark(host);
-  const bookmark = named ?? (await chosenBookmark(host.t("Go to Bookmark"), session, host));
+  const bookmark = named ?? (await chosenBookmark("Go to Bookmark", session, host));
   return bookmark && go(bookmark, session, panel, host);
 }
 
@@ -108,9 +108,9 @@ async function askNote(
   host: Host,
 ): Promise<string | undefined> {
   const answer = await host.askText({
-    title: host.t("Set Bookmark"),
-    prompt: host.t("An optional note for the bookmark at {0}.", timeOf(seq, session)),
-    placeholder: host.t("Note"),
+    title: "Set Bookmark",
+    prompt: `An optional note for the bookmark at ${timeOf(seq, session)}.`,
+    placeholder: "Note",
     value: session.bookmarks.at(seq)?.text ?? "",
     validate: () => ({ isAcceptable: true, message: undefined }),
     button: null,
@@ -124,16 +124,16 @@ async function chosenBookmark(
   host: Host,
 ): Promise<Bookmark | undefined> {
   const items = session.bookmarks.items.map((bookmark) => ({
-    label: bookmark.text === "" ? host.t("No note") : bookmark.text,
+    label: bookmark.text === "" ? "No note" : bookmark.text,
     description: session.isKept(bookmark.seq)
       ? timeOf(bookmark.seq, session)
-      : host.t("its events are no longer kept"),
+      : "its events are no longer kept",
     bookmark,
   }));
   const next = session.bookmarks.adjacent(session.seq, 1);
   const choice = await host.pickOne({
     title,
-    placeholder: host.t("Which bookmark?"),
+    placeholder: "Which bookmark?",
     items,
     active: items.find(({ bookmark }) => bookmark === next),
   });
@@ -146,20 +146,17 @@ function timeOf(seq: number, session: PanelSession): string {
 
 /** Refuses a command about a moment, because the panel has no run to show. */
 export function refuseWithoutRun(host: Host): Refused {
-  return host.refuse(host.t("There is no run to look at yet. Start a cluster first."), {
-    label: host.t("Start Raft Cluster"),
+  return host.refuse("There is no run to look at yet. Start a cluster first.", {
+    label: "Start Raft Cluster",
     command: "raftLab.startCluster",
   });
 }
 
 function refuseWithoutBookmark(host: Host): Refused {
-  const offer: NotificationAction = {
-    label: host.t("Set Bookmark"),
-    command: "raftLab.addBookmark",
-  };
-  return host.refuse(host.t("This run has no bookmarks yet."), offer);
+  const offer: NotificationAction = { label: "Set Bookmark", command: "raftLab.addBookmark" };
+  return host.refuse("This run has no bookmarks yet.", offer);
 }
 
 function refuseUnknown(seq: number, host: Host): Refused {
-  return host.refuse(host.t("The run on the panel has no event {0}.", seq));
+  return host.refuse(`The run on the panel has no event ${seq}.`);
 }

@@ -46,7 +46,7 @@ async function copyNodeState(raw: unknown, { host, panel }: CommandContext): Pro
   const { session } = panel;
   const node = nodeArgument(raw) ?? selectedNode(session);
   const text = node === null ? undefined : session?.textOf(node);
-  if (text === undefined) return host.refuse(host.t("Select a node in the cluster panel first."));
+  if (text === undefined) return host.refuse("Select a node in the cluster panel first.");
   await host.copy(text);
   return { text };
 }
@@ -57,7 +57,7 @@ async function copyEntry(raw: unknown, { host, panel }: CommandContext): Promise
   const index = entryArgument(raw) ?? selectedEntry(session);
   const text = index === null ? undefined : session?.commandAt(index);
   if (text === undefined) {
-    return host.refuse(host.t("Select an entry in the cluster panel first."));
+    return host.refuse("Select an entry in the cluster panel first.");
   }
   await host.copy(text);
   return { text };

@@ -21,18 +21,17 @@ const conditionKinds = [
 export function parseWaitCondition(
   { until, term, index, node }: ConditionArgument,
   members: readonly Member[],
-  { t }: Host,
 ): WaitCondition | string {
   const kind = conditionKinds.find((each) => each === until);
   switch (kind) {
     case undefined:
-      return t("Run Until can wait for one of these: {0}.", conditionKinds.join(", "));
+      return `Run Until can wait for one of these: ${conditionKinds.join(", ")}.`;
     case "term":
-      return term === null ? t("Which term? Give its number as “term”.") : { kind, term };
+      return term === null ? "Which term? Give its number as “term”." : { kind, term };
     case "role": {
       const member = members.find((each) => matchesMember(node ?? "", each));
       return member === undefined
-        ? t("Which node? Give its name as “node”.")
+        ? "Which node? Give its name as “node”."
         : { kind, node: member.id };
     }
     case "commit":
@@ -43,31 +42,27 @@ export function parseWaitCondition(
 }
 
 /** The condition as a part of a sentence. */
-export function conditionText(
-  condition: WaitCondition,
-  members: readonly Member[],
-  { t }: Host,
-): string {
+export function conditionText(condition: WaitCondition, members: readonly Member[]): string {
   switch (condition.kind) {
     case "election":
-      return t("a node becomes a candidate");
+      return "a node becomes a candidate";
     case "leader":
-      return t("a node becomes the leader");
+      return "a node becomes the leader";
     case "commit":
       return condition.index === null
-        ? t("an entry is committed")
-        : t("entry {0} is committed", condition.index);
+        ? "an entry is committed"
+        : `entry ${condition.index} is committed`;
     case "crash":
-      return t("a node crashes");
+      return "a node crashes";
     case "restart":
-      return t("a node starts");
+      return "a node starts";
     case "finding":
-      return t("a rule is broken");
+      return "a rule is broken";
     case "term":
-      return t("term {0} begins", condition.term);
+      return `term ${condition.term} begins`;
     case "role": {
       const member = members.find(({ id }) => id === condition.node);
-      return t("{0} changes its role", member?.name ?? condition.node);
+      return `${member?.name ?? condition.node} changes its role`;
     }
     default:
       return unreachable(condition);
@@ -93,7 +88,7 @@ export async function pickWaitCondition(
     { kind: "finding" },
   ];
   const itemOf = (condition: WaitCondition) => ({
-    label: capital(conditionText(condition, members, host)),
+    label: capital(conditionText(condition, members)),
     condition,
     asks: null,
   });
@@ -101,14 +96,14 @@ export async function pickWaitCondition(
   const items = [
     ...(node === undefined ? [] : [itemOf({ kind: "role", node: node.id })]),
     ...simple.map((condition) => itemOf(condition)),
-    { label: host.t("A term begins…"), condition: null, asks: "term" } as const,
+    { label: "A term begins…", condition: null, asks: "term" } as const,
     ...(node === undefined
-      ? [{ label: host.t("A node changes its role…"), condition: null, asks: "node" } as const]
+      ? [{ label: "A node changes its role…", condition: null, asks: "node" } as const]
       : []),
   ];
   const choice = await host.pickOne({
-    title: host.t("Run Until"),
-    placeholder: host.t("What should happen?"),
+    title: "Run Until",
+    placeholder: "What should happen?",
     items,
     active: undefined,
   });
@@ -119,8 +114,8 @@ export async function pickWaitCondition(
 async function askTerm(next: Term, host: Host): Promise<WaitCondition | undefined> {
   const isTerm = (text: string) => /^\d{1,15}$/.test(text.trim()) && Number(text) >= next;
   const answer = await host.askText({
-    title: host.t("Run Until"),
-    prompt: host.t("Which term? The next one is {0}.", next),
+    title: "Run Until",
+    prompt: `Which term? The next one is ${next}.`,
     placeholder: String(next),
     value: String(next),
     validate: (text) => ({ isAcceptable: isTerm(text), message: undefined }),
@@ -131,10 +126,10 @@ async function askTerm(next: Term, host: Host): Promise<WaitCondition | undefine
 
 async function askNode(members: readonly Member[], host: Host): Promise<WaitCondition | undefined> {
   const items = members.map(({ id, name, address }) => ({ label: name, description: address, id }));
-  const title = host.t("Run Until");
+  const title = "Run Until";
   const choice = await host.pickOne({
     title,
-    placeholder: host.t("Which node?"),
+    placeholder: "Which node?",
     items,
     active: undefined,
   });

@@ -24,21 +24,17 @@ export async function askPictureKind(host: Host): Promise<PictureKind | undefine
   const items: readonly (PickItem & { readonly picture: PictureKind })[] = [
     {
       picture: "cluster",
-      label: host.t("Cluster"),
-      description: host.t("the nodes and the messages between them"),
+      label: "Cluster",
+      description: "the nodes and the messages between them",
     },
-    {
-      picture: "logs",
-      label: host.t("Logs"),
-      description: host.t("the entries that each node has stored"),
-    },
+    { picture: "logs", label: "Logs", description: "the entries that each node has stored" },
     {
       picture: "time",
-      label: host.t("Space-Time Diagram"),
-      description: host.t("the part of the run that is visible below the timeline"),
+      label: "Space-Time Diagram",
+      description: "the part of the run that is visible below the timeline",
     },
   ];
-  const [title, placeholder] = [host.t("Export Picture"), host.t("What should the picture show?")];
+  const [title, placeholder] = ["Export Picture", "What should the picture show?"];
   return (await host.pickOne({ title, placeholder, items, active: undefined }))?.picture;
 }
 
@@ -46,16 +42,12 @@ export async function askPictureFormat(host: Host): Promise<PictureFormat | unde
   const items: readonly (PickItem & { readonly format: PictureFormat })[] = [
     {
       format: "svg",
-      label: host.t("SVG"),
-      description: host.t("sharp at any size, for Word, web pages and Markdown"),
+      label: "SVG",
+      description: "sharp at any size, for Word, web pages and Markdown",
     },
-    {
-      format: "png",
-      label: host.t("PNG"),
-      description: host.t("for programs that cannot open SVG"),
-    },
+    { format: "png", label: "PNG", description: "for programs that cannot open SVG" },
   ];
-  const [title, placeholder] = [host.t("Export Picture"), host.t("Which file format?")];
+  const [title, placeholder] = ["Export Picture", "Which file format?"];
   return (await host.pickOne({ title, placeholder, items, active: undefined }))?.format;
 }
 
@@ -68,21 +60,20 @@ export function pictureRequest(
   kind: PictureKind,
   session: PanelSession,
   span: PictureRequest["span"],
-  host: Host,
 ): PictureRequest {
   const opened = session.opened(span?.to);
-  const title = titleOf(kind, session.timeText(opened.picture.clock.time), host);
+  const title = titleOf(kind, session.timeText(opened.picture.clock.time));
   return { kind, opened, width: widths[kind], title, ...(span && { span }) };
 }
 
-function titleOf(kind: PictureKind, at: string, host: Host): string {
+function titleOf(kind: PictureKind, at: string): string {
   switch (kind) {
     case "cluster":
-      return host.t("The Raft cluster at {0}", at);
+      return `The Raft cluster at ${at}`;
     case "logs":
-      return host.t("The logs of the Raft cluster at {0}", at);
+      return `The logs of the Raft cluster at ${at}`;
     case "time":
-      return host.t("What happened in the Raft cluster up to {0}", at);
+      return `What happened in the Raft cluster up to ${at}`;
     default:
       return unreachable(kind);
   }

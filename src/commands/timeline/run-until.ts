@@ -49,12 +49,12 @@ export async function runUntil(
   const condition =
     given === null
       ? await pickWaitCondition(selectedNode(session), members, newestTerm(moment), host)
-      : parseWaitCondition(given, members, host);
+      : parseWaitCondition(given, members);
   if (condition === undefined) return undefined;
   if (typeof condition === "string") return host.refuse(condition);
-  const text = conditionText(condition, members, host);
+  const text = conditionText(condition, members);
   if (holdsAlready(condition, moment)) {
-    return host.refuse(host.t("This has already happened: {0}.", text));
+    return host.refuse(`This has already happened: ${text}.`);
   }
   current?.abort();
   const stopping = (current = new AbortController());
@@ -62,7 +62,7 @@ export async function runUntil(
   await over;
   if (stopping.signal.aborted) return undefined;
   if (!panel.isOpen) panel.show();
-  const found = await host.withProgressIfLong(host.t("Searching the run: {0}", text), (signal) =>
+  const found = await host.withProgressIfLong(`Searching the run: ${text}`, (signal) =>
     findMomentWhere(condition, session.seq, history, AbortSignal.any([signal, stopping.signal])),
   );
   if (found === "cancelled") return undefined;
@@ -73,11 +73,11 @@ export async function runUntil(
   }
   const { running } = lab;
   if (running?.history !== history) {
-    return host.refuse(host.t("This does not happen in the rest of the run: {0}.", text));
+    return host.refuse(`This does not happen in the rest of the run: ${text}.`);
   }
   // A wait ends by pausing the cluster, and the clocks of another program do not stop.
   if (running.isOwnProgram) {
-    return host.refuse(host.t("This has not happened since the moment shown: {0}.", text));
+    return host.refuse(`This has not happened since the moment shown: ${text}.`);
   }
   session.goLive();
   panel.refresh();
@@ -107,7 +107,7 @@ export async function stepCluster(
   const { timing, states } = history.moment(history.count);
   // No event would ever end the step.
   if (states.size === 0 && history.view.nodes.size > 0 && cluster.isPlayingPlan !== true)
-    return host.showDoneStatus(host.t("No node is running."));
+    return host.showDoneStatus("No node is running.");
   const deadline = cluster.readTime() + (timing ?? paperTiming).electionTimeoutMillis.max;
   const start = history.count;
   const step = new StepTracker(start, history);
@@ -131,14 +131,7 @@ export async function stepCluster(
   const stopping = (current = new AbortController());
   panel.showStepping(run);
   const waiting = wait(
-    {
-      matcher: { take },
-      text: host.t("a node changes"),
-      quietMillis: 10_000,
-      running,
-      lab,
-      stopping,
-    },
+    { matcher: { take }, text: "a node changes", quietMillis: 10_000, running, lab, stopping },
     host,
   ).finally(() => {
     cancelPause?.();
@@ -151,7 +144,7 @@ export async function stepCluster(
   const isChange = (event: TraceEvent) =>
     isPlanMove(event) || [...durableChanges, ...otherChanges].includes(event.kind);
   if (!history.events(start, history.count).some(isChange))
-    host.showDoneStatus(host.t("No node changed for a whole election timeout."));
+    host.showDoneStatus("No node changed for a whole election timeout.");
 }
 
 /**
@@ -193,7 +186,7 @@ async function wait(waiting: Waiting, ofWindow: Host): Promise<Reached | Refused
   // The wait must begin before the cluster goes on. Otherwise it could miss an event.
   const ending = endOf(waiting);
   if (wasPaused) await running.perform({ kind: "resume" }, never);
-  const title = host.t("Running until {0}", text);
+  const title = `Running until ${text}`;
   const task = (signal: AbortSignal) => {
     signal.addEventListener("abort", () => stopping.abort());
     return ending;
@@ -205,7 +198,7 @@ async function wait(waiting: Waiting, ofWindow: Host): Promise<Reached | Refused
   switch (end.kind) {
     case "reached":
       await end.paused;
-      if (!isStep) host.showDoneStatus(host.t("The cluster is paused: {0}", text));
+      if (!isStep) host.showDoneStatus(`The cluster is paused: ${text}`);
       return { seq: end.seq, time: end.time };
     case "cancelled":
       // The cluster is paused again, as it was before.
@@ -213,9 +206,9 @@ async function wait(waiting: Waiting, ofWindow: Host): Promise<Reached | Refused
       return undefined;
     case "paused":
       if (isStep) return undefined;
-      return host.refuse(host.t("The cluster was paused before this happened: {0}.", text));
+      return host.refuse(`The cluster was paused before this happened: ${text}.`);
     case "stopped":
-      return host.refuse(host.t("The cluster was stopped before this happened: {0}.", text));
+      return host.refuse(`The cluster was stopped before this happened: ${text}.`);
     default:
       return unreachable(end);
   }

@@ -2,7 +2,6 @@ import { runLabel } from "../../views/presenter/index.ts";
 import { timeText } from "../../views/wording/index.ts";
 import { argumentFields } from "../host/arguments.ts";
 import type { Refused, RunShown } from "../host/command-results.ts";
-import type { Host } from "../host/host.ts";
 import type { CommandContext } from "../lab/command.ts";
 import type { ShownRun } from "../lab/open-runs.ts";
 import { ownRun } from "../lab/run-notice.ts";
@@ -15,7 +14,7 @@ export async function showOtherRun(
   const { all } = lab.runs;
   if (typeof raw === "string") {
     const named = all.find(({ name }) => name === raw);
-    if (named === undefined) return host.refuse(host.t("There is no run called {0}.", raw));
+    if (named === undefined) return host.refuse(`There is no run called ${raw}.`);
     panel.showRun(named);
     return { name: raw };
   }
@@ -27,19 +26,19 @@ export async function showOtherRun(
     return { name: own.name };
   }
   const items = all.map((run) => ({
-    label: runLabel(run, all, host.t),
-    description: originText(run, host),
+    label: runLabel(run, all),
+    description: originText(run),
     run,
   }));
-  const [title, placeholder] = [host.t("Show Another Run"), host.t("Which run?")];
+  const [title, placeholder] = ["Show Another Run", "Which run?"];
   const chosen = await host.pickOne({ title, placeholder, items, active: undefined });
   if (chosen === undefined) return undefined;
   panel.showRun(chosen.run);
   return { name: chosen.run.name };
 }
 
-function originText({ origin }: ShownRun, { t }: Host): string {
+function originText({ origin }: ShownRun): string {
   if (origin === null) return "";
   const { of, seq } = origin;
-  return t("from {0}, {1}", of.name, timeText(of.history.timeAt(seq), 100));
+  return `from ${of.name}, ${timeText(of.history.timeAt(seq), 100)}`;
 }

@@ -14,7 +14,6 @@ import {
   type PageContent,
 } from "../../sources/saved/index.ts";
 import { exportPrivacyNotice } from "../../views/wording/index.ts";
-import { inEnglish } from "../../views/wording/sentences/index.ts";
 import type { CliFeature } from "./cli-feature.ts";
 import { fail, UsageError } from "./failure.ts";
 import { refuseUnwritable } from "./out-file.ts";
@@ -104,7 +103,7 @@ function loadCourse(
 function announced(run: Run, { out }: Terminal): PageContent["run"] {
   const { history, description } = run;
   const events = history.events(history.start.seq, history.count);
-  const text = exportPrivacyNotice({ ...description, events }, inEnglish);
+  const text = exportPrivacyNotice({ ...description, events });
   if (text !== undefined) out(`${oneLine(text)}\n`);
   const written = serializeWholeRun(history, runMetadataOf(run), description.bookmarks);
   return { name: description.file?.name ?? "", text: withWriteProgress(written) };

@@ -4,7 +4,6 @@ import type {
   NodeOutputUpdate,
   NoOutputReason,
   NumberedLine,
-  Translations,
 } from "./protocol.ts";
 
 /** How the node output is shown. */
@@ -13,7 +12,7 @@ export type OutputArrangement = "columns" | "merged";
 /** What the page knows. */
 export type NodeOutputModel =
   | { readonly kind: "loading" }
-  | { readonly kind: "closed"; readonly why: NoOutputReason; readonly strings: Translations }
+  | { readonly kind: "closed"; readonly why: NoOutputReason }
   | OpenNodeOutputModel;
 
 export interface OpenNodeOutputModel {
@@ -21,7 +20,6 @@ export interface OpenNodeOutputModel {
   readonly metadata: NodeOutputMetadata;
   readonly lines: readonly NumberedLine[];
   readonly before: readonly NumberedLine[];
-  readonly strings: Translations;
 }
 
 /** The model after an update. */
@@ -32,7 +30,7 @@ export function nodeOutputModelAfter(
   if (update.kind === "closed") return update;
   const { metadata, lines } = update;
   if (update.kind === "opened") {
-    return { kind: "open", metadata, lines, before: update.before, strings: update.strings };
+    return { kind: "open", metadata, lines, before: update.before };
   }
   // The host sends no change before it has sent everything.
   if (model.kind !== "open") return model;

@@ -1,14 +1,11 @@
 import type { NodeOutputLine } from "../../run/node-output/index.ts";
 import type { Millis, NodeId, Role, Term } from "../../raft/index.ts";
 import type { TermColours } from "../../trace/index.ts";
-import type { Translations } from "../wording/index.ts";
-
-export type { Translations };
 
 /** An update from the extension host to the page. */
 export type NodeOutputUpdate =
   /** There is no node output to show. */
-  | { readonly kind: "closed"; readonly why: NoOutputReason; readonly strings: Translations }
+  | { readonly kind: "closed"; readonly why: NoOutputReason }
   /**
    * All that the page needs. It comes at the start, and whenever the page must show other lines than
    * before.
@@ -19,7 +16,6 @@ export type NodeOutputUpdate =
       readonly lines: readonly NumberedLine[];
       /** For each node, its last line before `lines`. */
       readonly before: readonly NumberedLine[];
-      readonly strings: Translations;
     }
   /** New lines, which follow those that the page has already. */
   | {

@@ -16,7 +16,6 @@ import {
   type Selection,
   type TimelineChange,
   type TimelinePicture,
-  type Translations,
 } from "./protocol/protocol.ts";
 
 /** All that the page knows. A part that an update does not change stays the same object. */
@@ -31,7 +30,6 @@ export interface PanelModel extends HostLimits {
   readonly hasStoredCluster: boolean;
   /** The run that all of this belongs to; null if there was none yet. */
   readonly run: string | null;
-  readonly strings: Translations;
   /** Null unless `open`. */
   readonly picture: PanelPicture | null;
   /** What the user has selected. The host sends its details as `picture.detail`. */
@@ -60,7 +58,6 @@ export const loadingPanelModel: PanelModel = {
   hadOwnNodes: false,
   hasStoredCluster: false,
   run: null,
-  strings: {},
   picture: null,
   selection: null,
   isSelectionNew: true,
@@ -126,7 +123,7 @@ export function newestAction({ events }: PanelPicture): number {
 function updated(model: PanelModel, update: PanelUpdate): PanelModel {
   switch (update.kind) {
     case "closed": {
-      const { why, hasLastRun = false, hadOwnNodes = false, lacking, strings } = update;
+      const { why, hasLastRun = false, hadOwnNodes = false, lacking } = update;
       const { hasStoredCluster = false } = update;
       const closed = { phase: "closed", closedBecause: why, hasLastRun, hadOwnNodes } as const;
       return {
@@ -134,12 +131,11 @@ function updated(model: PanelModel, update: PanelUpdate): PanelModel {
         playable: model.playable,
         ...closed,
         ...(lacking && { lacking }),
-        strings,
         hasStoredCluster,
       };
     }
     case "opened": {
-      const { run, picture, strings } = update;
+      const { run, picture } = update;
       // The selection belongs to one run, because a message of another run may have the same
       // number.
       const isSame = run === model.run;
@@ -159,7 +155,7 @@ function updated(model: PanelModel, update: PanelUpdate): PanelModel {
         closedBecause: null,
         refusal: null,
       } as const;
-      return { ...model, ...open, run, selection, cursor, group, showsDetails, strings, picture };
+      return { ...model, ...open, run, selection, cursor, group, showsDetails, picture };
     }
     case "moved": {
       if (model.picture === null) return model;

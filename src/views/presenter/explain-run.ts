@@ -55,21 +55,21 @@ export interface RunToExplain {
  * Explains in Markdown what led to the first error of a run, or to its end. The text is written for
  * readers who have not seen the run.
  */
-export function explainRunAsMarkdown(explained: RunToExplain, t: FormatContext["t"]): string {
+export function explainRunAsMarkdown(explained: RunToExplain): string {
   const { history, members, title, diagnoses = [] } = explained;
-  const format = { t, nameOf: createNameLookup(members, history) };
+  const format = { nameOf: createNameLookup(members, history) };
   const [diagnosis, ...others] = diagnoses;
   const subject =
     diagnosis === undefined ? chooseSubject(history) : diagnosisSubject(diagnosis, history);
   const verdict =
     diagnosis === undefined
       ? verdictText(subject, title, format)
-      : [...diagnosedText(diagnosis, subject, format), ...othersText(others, format)];
+      : [...diagnosedText(diagnosis, subject), ...othersText(others)];
   const head = [`# ${escapeInline(title)}`, ...verdict];
   const leaders = leadersText(history, subject, format);
   const messages = messagesText(history, subject, format);
   const fixed = [...head, ...leaders, ...messages].join("\n\n");
-  const heading = `## ${t("The last events before this moment")}`;
+  const heading = `## The last events before this moment`;
   const maxChars = maxExplanationChars - fixed.length - heading.length - 8;
   const events = eventsText(history, subject, format, maxChars);
   const section = events === "" ? [] : [`${heading}\n\n${events}`];
@@ -114,49 +114,44 @@ function diagnosisSubject({ test: name, cause, seq }: Diagnosis, history: Histor
 }
 
 /** The cause comes before the tester's complaint, which is only its last effect. */
-function diagnosedText(
-  diagnosis: Diagnosis,
-  { test, verdict }: Subject,
-  { t }: FormatContext,
-): readonly string[] {
+function diagnosedText(diagnosis: Diagnosis, { test, verdict }: Subject): readonly string[] {
   const { test: name, cause, earlier, complaint, lastEvents } = diagnosis;
   const time = verdict && timeText(verdict.time - (test?.from ?? 0), 100);
   const how =
     time === undefined
-      ? t("The test {0} failed.", escapeInline(name))
-      : t("The test {0} failed after {1}.", escapeInline(name), time);
-  const ending =
-    complaint === "" ? [] : [t("The test ended with:"), `> ${escapeInline(complaint)}`];
+      ? `The test ${escapeInline(name)} failed.`
+      : `The test ${escapeInline(name)} failed after ${time}.`;
+  const ending = complaint === "" ? [] : ["The test ended with:", `> ${escapeInline(complaint)}`];
   // Students paste this text into forums, where their course forbids code. So it names the lines only.
   const formatLocations = ({ places }: Cause) =>
-    listOf(places.map((location) => formatSourceLocation(location, t)));
+    listOf(places.map((location) => formatSourceLocation(location)));
   const formatCause = (label: string, mistake: Cause, paper = "") => {
-    const [fact = "", ...reasons] = causeTexts(mistake, t);
+    const [fact = "", ...reasons] = causeTexts(mistake);
     return [
       `**${label}** ${escapeInline(fact + paper)}`,
       ...reasons.map(escapeInline),
       ...formatLocations(mistake),
     ];
   };
-  const second = earlier === undefined ? [] : formatCause(earlierCauseLabel(earlier, t), earlier);
-  const facts = listOf(evidenceTexts(diagnosis, t));
+  const second = earlier === undefined ? [] : formatCause(earlierCauseLabel(earlier), earlier);
+  const facts = listOf(evidenceTexts(diagnosis));
   const calls = [
-    ...violationTexts(diagnosis, t),
-    ...symptomTexts(diagnosis, t),
+    ...violationTexts(diagnosis),
+    ...symptomTexts(diagnosis),
     ...serviceFailureTexts(diagnosis),
   ].map(escapeInline);
-  const evidence = [...calls, ...(facts.length === 0 ? [] : [evidenceHeading(t), ...facts])];
+  const evidence = [...calls, ...(facts.length === 0 ? [] : [evidenceHeading(), ...facts])];
   if (cause === null || !hasObservedFact(cause)) {
-    const unknown = `**${causeHeading(diagnosis, t)}**`;
+    const unknown = `**${causeHeading(diagnosis)}**`;
     const guess = cause
-      ? [...reasonsTexts(cause, t).map(escapeInline), ...formatLocations(cause)]
+      ? [...reasonsTexts(cause).map(escapeInline), ...formatLocations(cause)]
       : [];
     return [how, unknown, ...ending, ...guess, ...listOf(lastEvents), ...second, ...evidence];
   }
-  const label = cause.isHint ? t("A hint:") : t("What is wrong:");
-  const paper = cause.section === "" ? "" : ` (${t("Raft paper {0}", cause.section)})`;
+  const label = cause.isHint ? "A hint:" : "What is wrong:";
+  const paper = cause.section === "" ? "" : ` (Raft paper ${cause.section})`;
   const whose =
-    (diagnosis.service ?? diagnosis.library) === undefined ? label : causeHeading(diagnosis, t);
+    (diagnosis.service ?? diagnosis.library) === undefined ? label : causeHeading(diagnosis);
   return [
     how,
     ...formatCause(whose, cause, paper),
@@ -167,11 +162,10 @@ function diagnosedText(
   ];
 }
 
-function othersText(others: readonly Diagnosis[], { t }: FormatContext): readonly string[] {
+function othersText(others: readonly Diagnosis[]): readonly string[] {
   if (others.length === 0) return [];
-  const texts = others.slice(0, maxOthers).map((each) => diagnosisText(each, t));
-  const count =
-    others.length === 1 ? t("1 more test failed") : t("{0} more tests failed", others.length);
+  const texts = others.slice(0, maxOthers).map((each) => diagnosisText(each));
+  const count = others.length === 1 ? "1 more test failed" : `${others.length} more tests failed`;
   return [`**${count}**`, ...listOf(texts.map((text) => shortened(text, maxOtherChars)))];
 }
 
@@ -194,7 +188,6 @@ function verdictText(
   title: string,
   format: FormatContext,
 ): readonly string[] {
-  const { t } = format;
   const paragraphs: string[] = [];
   if (verdict !== undefined) {
     const name = escapeInline(test?.name ?? title);
@@ -204,36 +197,36 @@ function verdictText(
     ];
     const how =
       verdict.outcome === "passed"
-        ? t("The test {0} passed after {1}.", name, time)
-        : t("The test {0} failed after {1}.", name, time);
+        ? `The test ${name} passed after ${time}.`
+        : `The test ${name} failed after ${time}.`;
     paragraphs.push(verdictMessage === "" ? how : `${how}\n\n> ${verdictMessage}`);
   }
   if (finding !== undefined) {
     const { section } = finding;
     const text = replaceIdsWithNames(finding.text, format);
-    const paper = section === "" ? "" : ` (${t("Raft paper {0}", section)})`;
+    const paper = section === "" ? "" : ` (Raft paper ${section})`;
     const details = replaceIdsWithNames(detailsOf(finding), format);
-    const label = finding.certainty === "likely" ? t("A hint:") : t("What is wrong:");
+    const label = finding.certainty === "likely" ? "A hint:" : "What is wrong:";
     paragraphs.push(`**${label}** ${escapeInline(text)}${paper}`);
     if (details !== "") paragraphs.push(escapeInline(details));
   }
-  if (paragraphs.length === 0) paragraphs.push(t("No broken rule was found in this run."));
+  if (paragraphs.length === 0) paragraphs.push("No broken rule was found in this run.");
   return paragraphs;
 }
 
 function leadersText(
   history: History,
   { seq, test }: Subject,
-  { t, nameOf }: FormatContext,
+  { nameOf }: FormatContext,
 ): readonly string[] {
   const leaders = history.timeline.marks.items.flatMap(({ event }) => {
     const isLater = event.seq >= seq || event.seq < (test?.seq ?? 0);
     if (isLater || event.kind !== "roleChanged" || event.role !== "leader") return [];
     const time = timeText(event.time, 10);
-    return [t("{0} in term {1}, elected at {2}", nameOf(event.node), event.term, time)];
+    return [`${nameOf(event.node)} in term ${event.term}, elected at ${time}`];
   });
-  if (leaders.length === 0) return [t("No leader had been elected by then.")];
-  return [`${t("Leaders so far:")} ${leaders.slice(-maxLeaders).join("; ")}.`];
+  if (leaders.length === 0) return ["No leader had been elected by then."];
+  return [`Leaders so far: ${leaders.slice(-maxLeaders).join("; ")}.`];
 }
 
 /** Lists the newest events that matter, oldest first, as many as fit into `maxChars` characters. */
@@ -316,7 +309,7 @@ function messagesText(
     return [`- ${escapeInline(`${what}: ${fields.join(", ")}`)}`];
   });
   if (lines.length === 0) return [];
-  return [`## ${format.t("The messages that show this")}\n\n${lines.join("\n")}`];
+  return [`## The messages that show this\n\n${lines.join("\n")}`];
 }
 
 /** Escapes a text of the student or the tester, so that Markdown shows it as it is, in one line. */

@@ -5,7 +5,6 @@ import {
   type SourceLocation,
 } from "../../rules/index.ts";
 import { formatSourceLocation } from "./format-diagnosis.ts";
-import type { Translate } from "./translate.ts";
 
 export interface FormattedLocation extends SourceLocation {
   readonly role: LocationRole;
@@ -17,13 +16,13 @@ export interface FormattedLocation extends SourceLocation {
 }
 
 /** The first location of a cause; null if it has none. */
-export function formatCauseLocation(cause: Cause, t: Translate): FormattedLocation | null {
+export function formatCauseLocation(cause: Cause): FormattedLocation | null {
   const [location] = cause.places;
   if (location === undefined) return null;
   const role = locationRoleOf(cause, location);
-  const labels = { mistake: "", failure: t("Where it failed:"), related: t("Related code:") };
+  const labels = { mistake: "", failure: "Where it failed:", related: "Related code:" };
   const quote = location.precision === "function" ? "" : location.code.replaceAll("\t", " ");
-  return { ...location, role, label: labels[role], text: formatSourceLocation(location, t), quote };
+  return { ...location, role, label: labels[role], text: formatSourceLocation(location), quote };
 }
 
 /** For a terminal. */

@@ -6,7 +6,6 @@ import {
   locationLine,
   type FormattedLocation,
 } from "./format-cause-location.ts";
-import type { Translate } from "./translate.ts";
 import { formatLogs, type FormattedLogs } from "./format-logs.ts";
 
 /** The steps to a failure of a short test, as every host shows them. */
@@ -28,7 +27,6 @@ export interface FormattedStep {
 export function formatCounterexample(
   violation: Violation,
   diagnosis: Pick<Diagnosis, "cause" | "earlier">,
-  t: Translate,
   reasons: readonly string[] = [],
 ): FormattedCounterexample {
   const { mistake, logs } = violation;
@@ -36,14 +34,14 @@ export function formatCounterexample(
     if (at !== mistake?.step) return { text, label: "", location: null, reasons: [] };
     const origin = diagnosis.earlier?.isOrigin === true ? diagnosis.earlier : null;
     const cause = isCauseInCounterexample(violation, origin) ? origin : diagnosis.cause;
-    const location = cause && formatCauseLocation(cause, t);
+    const location = cause && formatCauseLocation(cause);
     // The last step is the failure itself, and an unseen mistake may have led to it.
     const isLast = at === violation.steps.length - 1;
     const isFailure =
       (cause !== null && isOnlyFailure(cause)) || (isLast && location?.role !== "mistake");
-    return { text, label: isFailure ? t("Failure:") : t("Mistake:"), location, reasons };
+    return { text, label: isFailure ? "Failure:" : "Mistake:", location, reasons };
   });
-  return { title: violationTitle(violation, t), steps, logs: logs ? formatLogs(logs, t) : null };
+  return { title: violationTitle(violation), steps, logs: logs ? formatLogs(logs) : null };
 }
 
 /** Whether a step already states the fact and the first location of this cause. */
@@ -75,30 +73,30 @@ export function counterexampleLines({
   return [title, ...stepLines, logs.caption, ...table.map((row) => `  ${row}`)];
 }
 
-export function violationTitle({ kind }: Violation, t: Translate): string {
+export function violationTitle({ kind }: Violation): string {
   switch (kind) {
     case "twoCommands":
-      return t("Your Raft can apply two different commands as one entry.");
+      return "Your Raft can apply two different commands as one entry.";
     case "outOfOrder":
-      return t("Your Raft can apply entries out of order.");
+      return "Your Raft can apply entries out of order.";
     case "twoLeaders":
-      return t("Your Raft can elect two leaders in one term.");
+      return "Your Raft can elect two leaders in one term.";
     case "wrongSnapshot":
-      return t("Your Raft can give its service a wrong snapshot.");
+      return "Your Raft can give its service a wrong snapshot.";
     case "panic":
-      return t("Your Raft can panic.");
+      return "Your Raft can panic.";
     case "hang":
-      return t("Your Raft can hang.");
+      return "Your Raft can hang.";
     case "wrongIndex":
-      return t("Your Raft can apply a command at a different index than Start returned.");
+      return "Your Raft can apply a command at a different index than Start returned.";
     default:
       return unreachable(kind);
   }
 }
 
 /** The violation and its numbered steps, for a view without lists; empty if the diagnosis has none. */
-export function violationTexts({ harm }: Pick<Diagnosis, "harm">, t: Translate): readonly string[] {
+export function violationTexts({ harm }: Pick<Diagnosis, "harm">): readonly string[] {
   return harm === undefined
     ? []
-    : [violationTitle(harm, t), ...harm.steps.map((step, at) => `${at + 1}. ${step}`)];
+    : [violationTitle(harm), ...harm.steps.map((step, at) => `${at + 1}. ${step}`)];
 }

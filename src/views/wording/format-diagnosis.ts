@@ -8,49 +8,48 @@ import {
   type SupportingLine,
 } from "../../rules/index.ts";
 import { withFullStop } from "./full-stop.ts";
-import type { Translate } from "./translate.ts";
 
 /** Says in one line which test has failed, and why. */
-export function diagnosisText(diagnosis: Diagnosis, t: Translate): string {
+export function diagnosisText(diagnosis: Diagnosis): string {
   const { test, cause } = diagnosis;
   if (cause === null) {
-    const unknown = t("{0} failed, and the cause is not known.", test);
-    return [unknown, ...soundRaftTexts(diagnosis, t)].join(" ");
+    const unknown = `${test} failed, and the cause is not known.`;
+    return [unknown, ...soundRaftTexts(diagnosis)].join(" ");
   }
-  return t("{0} failed. {1} {2}", test, causeHeading(diagnosis, t), causeText(cause, t));
+  return `${test} failed. ${causeHeading(diagnosis)} ${causeText(cause)}`;
 }
 
 /** What stands before the cause. A broken rule is surely a mistake, but not surely why the test has failed. */
-export function causeHeading(diagnosis: Diagnosis, t: Translate): string {
+export function causeHeading(diagnosis: Diagnosis): string {
   const { cause, earlier, service, library } = diagnosis;
-  const sound = soundRaftTexts(diagnosis, t);
-  if (cause === null) return [t("The cause is not known."), ...sound].join(" ");
-  if (!hasObservedFact(cause)) return t("The recording does not show the cause.");
+  const sound = soundRaftTexts(diagnosis);
+  if (cause === null) return ["The cause is not known.", ...sound].join(" ");
+  if (!hasObservedFact(cause)) return "The recording does not show the cause.";
   if (library !== undefined) {
     return cause.isHint
-      ? t("This may be a bug of {0} itself:", library)
-      : t("{0} itself broke a rule:", library);
+      ? `This may be a bug of ${library} itself:`
+      : `${library} itself broke a rule:`;
   }
   if (sound[0] !== undefined) return sound[0];
-  if (service?.raft === "broken") return t("Look at your Raft first:");
+  if (service?.raft === "broken") return "Look at your Raft first:";
   if (service?.raft === "brokenToo")
-    return t("Your Raft broke a rule, too, but this bug is in the service:");
-  if (cause.isHint) return t("A hint:");
-  if (isOnlyFailure(cause)) return t("The failure:");
-  return earlier === undefined ? t("The first mistake:") : t("A mistake:");
+    return "Your Raft broke a rule, too, but this bug is in the service:";
+  if (cause.isHint) return "A hint:";
+  if (isOnlyFailure(cause)) return "The failure:";
+  return earlier === undefined ? "The first mistake:" : "A mistake:";
 }
 
 /** In a lab on top of Raft, the student first needs to know in which file to search. */
-function soundRaftTexts({ service }: Diagnosis, t: Translate): readonly string[] {
-  if (service?.raft === "held") return [t("No rule of Raft was broken in this run.")];
+function soundRaftTexts({ service }: Diagnosis): readonly string[] {
+  if (service?.raft === "held") return ["No rule of Raft was broken in this run."];
   return service?.raft === "partlyJudged"
-    ? [t("No rule of Raft is known to be broken in this run.")]
+    ? ["No rule of Raft is known to be broken in this run."]
     : [];
 }
 
-export function symptomTexts({ service }: Diagnosis, t: Translate): readonly string[] {
+export function symptomTexts({ service }: Diagnosis): readonly string[] {
   const symptom = service?.symptom;
-  return symptom === undefined ? [] : [withFullStop(t("What the clients saw: {0}", symptom))];
+  return symptom === undefined ? [] : [withFullStop(`What the clients saw: ${symptom}`)];
 }
 
 /** The requests that show a failure of a service, each with its attempts below it, and what was checked. */
@@ -63,40 +62,40 @@ export function serviceFailureTexts({ service }: Diagnosis): readonly string[] {
   return [...histories, ...notes];
 }
 
-export function serviceFailureHeading({ service }: Diagnosis, t: Translate): string {
+export function serviceFailureHeading({ service }: Diagnosis): string {
   const count = service?.requests.length ?? 0;
-  if (count === 0) return t("What was checked");
-  return count === 1 ? t("The call") : t("The {0} calls", count);
+  if (count === 0) return "What was checked";
+  return count === 1 ? "The call" : `The ${count} calls`;
 }
 
-export function earlierCauseLabel(cause: Cause, t: Translate): string {
-  if (cause.isHint) return t("An earlier hint:");
-  return isOnlyFailure(cause) ? t("An earlier failure:") : t("An earlier mistake:");
+export function earlierCauseLabel(cause: Cause): string {
+  if (cause.isHint) return "An earlier hint:";
+  return isOnlyFailure(cause) ? "An earlier failure:" : "An earlier mistake:";
 }
 
 function causePartsOf({ text, parts }: Cause): CauseParts {
   return parts ?? { fact: text };
 }
 
-function guessTexts({ parts }: Cause, t: Translate): readonly string[] {
-  return parts?.guess === undefined ? [] : [t("A guess from the source: {0}", parts.guess)];
+function guessTexts({ parts }: Cause): readonly string[] {
+  return parts?.guess === undefined ? [] : [`A guess from the source: ${parts.guess}`];
 }
 
 /** A cause for a text of one line: its fact, or else its guess. */
-export function causeText(cause: Cause, t: Translate): string {
-  const text = causePartsOf(cause).fact ?? guessTexts(cause, t).join("");
-  return cause.repeats === 0 ? text : `${text} (${repeatCountText(cause.repeats, t)})`;
+export function causeText(cause: Cause): string {
+  const text = causePartsOf(cause).fact ?? guessTexts(cause).join("");
+  return cause.repeats === 0 ? text : `${text} (${repeatCountText(cause.repeats)})`;
 }
 
 /** The first line of a diagnosis: what was seen, or the tester's complaint if the cause is not known. */
-export function diagnosisHeadline(diagnosis: Diagnosis, t: Translate): string {
+export function diagnosisHeadline(diagnosis: Diagnosis): string {
   const fact = diagnosis.cause === null ? null : causePartsOf(diagnosis.cause).fact;
   if (fact !== null) return withFullStop(fact);
-  return testerComplaintText(diagnosis, t) ?? t("The tester gave no reason.");
+  return testerComplaintText(diagnosis) ?? "The tester gave no reason.";
 }
 
 /** The lines below the fact: its details, why it happened, the advice, a guess, and how often it happened. */
-export function reasonsTexts(cause: Cause, t: Translate): readonly string[] {
+export function reasonsTexts(cause: Cause): readonly string[] {
   const {
     details = [],
     cause: why,
@@ -107,29 +106,29 @@ export function reasonsTexts(cause: Cause, t: Translate): readonly string[] {
   const { repeats, isHint } = cause;
   const again =
     repeats === 1
-      ? t("It happened at least 1 more time.")
-      : t("It happened at least {0} more times.", repeats);
+      ? "It happened at least 1 more time."
+      : `It happened at least ${repeats} more times.`;
   return [
     ...details.map((text) => text.charAt(0).toUpperCase() + text.slice(1)),
-    ...(why === undefined ? [] : [isHint ? t("Perhaps {0}", why) : t("The cause: {0}", why)]),
-    ...(possibleCauses.length === 0 ? [] : [t("Perhaps {0}", possibleCauses.join(", or "))]),
+    ...(why === undefined ? [] : [isHint ? `Perhaps ${why}` : `The cause: ${why}`]),
+    ...(possibleCauses.length === 0 ? [] : [`Perhaps ${possibleCauses.join(", or ")}`]),
     ...(advice === undefined ? [] : [advice]),
-    ...guessTexts(cause, t),
+    ...guessTexts(cause),
     ...remarks,
     ...(repeats === 0 ? [] : [again]),
   ].map((text) => withFullStop(text));
 }
 
 /** The lines of a diagnosis that every host shows: the headline, and then the reasons. */
-export function diagnosisTexts(diagnosis: Diagnosis, t: Translate): readonly string[] {
+export function diagnosisTexts(diagnosis: Diagnosis): readonly string[] {
   const { cause } = diagnosis;
-  return [diagnosisHeadline(diagnosis, t), ...(cause === null ? [] : reasonsTexts(cause, t))];
+  return [diagnosisHeadline(diagnosis), ...(cause === null ? [] : reasonsTexts(cause))];
 }
 
 /** The same lines for a cause alone, such as an earlier mistake. */
-export function causeTexts(cause: Cause, t: Translate): readonly string[] {
+export function causeTexts(cause: Cause): readonly string[] {
   const { fact } = causePartsOf(cause);
-  return [...(fact === null ? [] : [withFullStop(fact)]), ...reasonsTexts(cause, t)];
+  return [...(fact === null ? [] : [withFullStop(fact)]), ...reasonsTexts(cause)];
 }
 
 /** Whether the recording shows anything. Otherwise there is no cause, or only a guess from the source. */
@@ -137,108 +136,97 @@ export function hasObservedFact(cause: Cause | null): boolean {
   return cause !== null && causePartsOf(cause).fact !== null;
 }
 
-export function repeatCountText(repeats: number, t: Translate): string {
-  return repeats === 1 ? t("and at least 1 more time") : t("and at least {0} more times", repeats);
+export function repeatCountText(repeats: number): string {
+  return repeats === 1 ? "and at least 1 more time" : `and at least ${repeats} more times`;
 }
 
 /** Names a location, and says how sure we are of it. */
-export function formatSourceLocation(location: SourceLocation, t: Translate): string {
+export function formatSourceLocation(location: SourceLocation): string {
   const { file, line, precision, did, function: name } = location;
   const at = `${file}:${line}`;
   if (did?.kind === "returned" && precision === "function")
-    return t("answered in {0}, which begins at {1}", name, at);
-  if (did !== undefined) return actText(did, at, name, t);
+    return `answered in ${name}, which begins at ${at}`;
+  if (did !== undefined) return actText(did, at, name);
   switch (precision) {
     case "exact":
-      return name === "" ? t("at {0}", at) : t("at {0}, in {1}", at, name);
+      return name === "" ? `at ${at}` : `at ${at}, in ${name}`;
     case "probable":
-      return name === "" ? t("probably at {0}", at) : t("probably at {0}, in {1}", at, name);
+      return name === "" ? `probably at ${at}` : `probably at ${at}, in ${name}`;
     case "function":
-      return t("look in {0}, which begins at {1}", name, at);
+      return `look in ${name}, which begins at ${at}`;
     default:
       return unreachable(precision);
   }
 }
 
-function actText(
-  did: NonNullable<SourceLocation["did"]>,
-  at: string,
-  name: string,
-  t: Translate,
-): string {
+function actText(did: NonNullable<SourceLocation["did"]>, at: string, name: string): string {
   switch (did.kind) {
     case "wrote":
-      return t("set {0} to {1} at {2}, in {3}", did.name, did.value, at, name);
+      return `set ${did.name} to ${did.value} at ${at}, in ${name}`;
     case "leftUnset":
-      return t("{0} was not set in {1}, which begins at {2}", did.name, name, at);
+      return `${did.name} was not set in ${name}, which begins at ${at}`;
     case "returned":
-      return t("returned at {0}, in {1}", at, name);
+      return `returned at ${at}, in ${name}`;
     case "applied":
-      return t("sent to the service at {0}, in {1}", at, name);
+      return `sent to the service at ${at}, in ${name}`;
     case "sent":
-      return t("sent the request at {0}, in {1}", at, name);
+      return `sent the request at ${at}, in ${name}`;
     case "saved":
-      return t("saved at {0}, in {1}", at, name);
+      return `saved at ${at}, in ${name}`;
     case "builtRequest":
-      return t("built the request at {0}, in {1}", at, name);
+      return `built the request at ${at}, in ${name}`;
     case "readReply":
-      return t("read the reply at {0}, in {1}", at, name);
+      return `read the reply at ${at}, in ${name}`;
     case "readState":
-      return t("read the saved state at {0}, in {1}", at, name);
+      return `read the saved state at ${at}, in ${name}`;
     case "setLog":
-      return t("set the log at {0}, in {1}", at, name);
+      return `set the log at ${at}, in ${name}`;
     case "reached":
-      return t("got as far as {0}, in {1}", at, name);
+      return `got as far as ${at}, in ${name}`;
     default:
       return unreachable(did);
   }
 }
 
 /** Names a line that stands below its location. */
-export function formatSupportingLine(
-  { role, file, line, function: name }: SupportingLine,
-  t: Translate,
-): string {
+export function formatSupportingLine({ role, file, line, function: name }: SupportingLine): string {
   const at = `${file}:${line}`;
   switch (role) {
     case "condition":
-      return t("under the condition at {0}", at);
+      return `under the condition at ${at}`;
     case "else":
-      return t("in the else branch of {0}", at);
+      return `in the else branch of ${at}`;
     case "write":
-      return t("through {0}, in {1}", at, name);
+      return `through ${at}, in ${name}`;
     case "caller":
-      return t("called from {0}, in {1}", at, name);
+      return `called from ${at}, in ${name}`;
     case "unreached":
-      return t("but never reached {0}", at);
+      return `but never reached ${at}`;
     default:
       return unreachable(role);
   }
 }
 
-export function evidenceHeading(t: Translate): string {
-  return t("When the test failed:");
+export function evidenceHeading(): string {
+  return "When the test failed:";
 }
 
 /** The facts about the end of the test, for a view that cannot fold them. Beside a sure cause they only distract. */
-export function evidenceTexts(
-  { cause, evidence = [] }: Diagnosis,
-  t: Translate,
-): readonly string[] {
+export function evidenceTexts({ cause, evidence = [] }: Diagnosis): readonly string[] {
   if (cause?.isHint === false) return [];
   return evidence.map(({ text, place: location }) =>
-    location ? `${text} ${formatSourceLocation(location, t)}` : text,
+    location ? `${text} ${formatSourceLocation(location)}` : text,
   );
 }
 
 /** The tester's complaint; undefined if there is none. Its further lines are about goroutines, or repeat the first. */
-export function testerComplaintText({ complaint }: Diagnosis, t: Translate): string | undefined {
+export function testerComplaintText({ complaint }: Diagnosis): string | undefined {
   const [firstLine = ""] = complaint.split("\n", 1);
-  return firstLine === "" ? undefined : t("The test ended with: {0}", firstLine.trim());
+  return firstLine === "" ? undefined : `The test ended with: ${firstLine.trim()}`;
 }
 
 /** The tester's complaint, unless it is the headline. */
-export function complaintBelowHeadline(diagnosis: Diagnosis, t: Translate): readonly string[] {
-  const ending = testerComplaintText(diagnosis, t);
+export function complaintBelowHeadline(diagnosis: Diagnosis): readonly string[] {
+  const ending = testerComplaintText(diagnosis);
   return ending !== undefined && hasObservedFact(diagnosis.cause) ? [ending] : [];
 }

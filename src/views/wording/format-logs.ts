@@ -1,5 +1,4 @@
 import type { FinalNodeLog, FinalNodeLogs } from "../../rules/index.ts";
-import type { Translate } from "./translate.ts";
 
 /** The logs at the end of a counterexample, with a row for each node and a column for each index. */
 export interface FormattedLogs {
@@ -11,7 +10,7 @@ export interface FormattedLogs {
 const maxColumns = 7;
 const maxCommandLength = 12;
 
-export function formatLogs({ source, nodes }: FinalNodeLogs, t: Translate): FormattedLogs {
+export function formatLogs({ source, nodes }: FinalNodeLogs): FormattedLogs {
   const last = nodes.reduce((max, log) => Math.max(max, lastIndexIn(log)), 0);
   const first = firstShownIndex(nodes, last);
   const indexes = Array.from(
@@ -22,13 +21,13 @@ export function formatLogs({ source, nodes }: FinalNodeLogs, t: Translate): Form
   return {
     caption:
       source === "saves"
-        ? t("The logs at the end, as last seen on disk (t is the term):")
-        : t("The logs at the end, as far as messages show them (t is the term):"),
-    head: [t("entry"), ...indexes.map(String), ...(last >= end ? ["…"] : [])],
+        ? "The logs at the end, as last seen on disk (t is the term):"
+        : "The logs at the end, as far as messages show them (t is the term):",
+    head: ["entry", ...indexes.map(String), ...(last >= end ? ["…"] : [])],
     rows: nodes.map((log) => {
-      const rest = last < end ? [] : [lastIndexIn(log) < end ? cellText(log, end, t) : "…"];
-      const cells = [...indexes.map((index) => cellText(log, index, t)), ...rest];
-      return { name: t("node {0}", log.node), cells };
+      const rest = last < end ? [] : [lastIndexIn(log) < end ? cellText(log, end) : "…"];
+      const cells = [...indexes.map((index) => cellText(log, index)), ...rest];
+      return { name: `node ${log.node}`, cells };
     }),
   };
 }
@@ -50,11 +49,11 @@ function lastIndexIn({ entries, snapshotIndex }: FinalNodeLog): number {
   return entries.at(-1)?.index ?? snapshotIndex;
 }
 
-function cellText(log: FinalNodeLog, index: number, t: Translate): string {
-  if (index <= log.snapshotIndex) return t("snapshot");
+function cellText(log: FinalNodeLog, index: number): string {
+  if (index <= log.snapshotIndex) return "snapshot";
   const entry = log.entries.find((each) => each.index === index);
   if (entry === undefined) return log.isUnknown || index < lastIndexIn(log) ? "?" : "-";
-  const command = entry.command ?? t("no-op");
+  const command = entry.command ?? "no-op";
   const shown =
     command.length > maxCommandLength ? `${command.slice(0, maxCommandLength)}…` : command;
   return `${shown} t${entry.term}`;

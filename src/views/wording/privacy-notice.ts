@@ -1,6 +1,5 @@
 import type { Diagnosis } from "../../rules/index.ts";
 import { joinWithAnd } from "./join-with-and.ts";
-import type { Translate } from "./translate.ts";
 
 /** A run that is about to be put into a web page. */
 export interface RunToExport {
@@ -10,21 +9,18 @@ export interface RunToExport {
 }
 
 /** Says what an exported page shows of the user's program or logs; undefined if it shows nothing of them. */
-export function exportPrivacyNotice(run: RunToExport, t: Translate): string | undefined {
+export function exportPrivacyNotice(run: RunToExport): string | undefined {
   const { events, diagnoses = [], about } = run;
   const has = (kind: string) => events.some((event) => event.kind === kind);
   const files = [...new Set(diagnoses.flatMap(quotedFiles))].join(", ");
   const parts = [
-    ...(files === "" ? [] : [t("lines of your code (from {0})", files)]),
-    ...(has("printed") ? [t("everything that your program printed")] : []),
-    ...(has("variablesChanged") ? [t("the values of your variables")] : []),
-    ...(about?.kind === "logs" ? [t("names and quotes from the logs")] : []),
+    ...(files === "" ? [] : [`lines of your code (from ${files})`]),
+    ...(has("printed") ? ["everything that your program printed"] : []),
+    ...(has("variablesChanged") ? ["the values of your variables"] : []),
+    ...(about?.kind === "logs" ? ["names and quotes from the logs"] : []),
   ];
   if (parts.length === 0) return undefined;
-  return t(
-    "The page contains {0}. Anybody who gets the file can read this.",
-    joinWithAnd(parts, t),
-  );
+  return `The page contains ${joinWithAnd(parts)}. Anybody who gets the file can read this.`;
 }
 
 function quotedFiles({ cause, earlier, evidence = [], service }: Diagnosis): readonly string[] {

@@ -1,14 +1,13 @@
 import { unreachable, type Role } from "../../raft/index.ts";
-import type { Translate } from "./translate.ts";
 
-export function roleText(role: Role["kind"], t: Translate): string {
+export function roleText(role: Role["kind"]): string {
   switch (role) {
     case "follower":
-      return t("follower");
+      return "follower";
     case "candidate":
-      return t("candidate");
+      return "candidate";
     case "leader":
-      return t("leader");
+      return "leader";
     default:
       return unreachable(role);
   }

@@ -1,6 +1,5 @@
 import type { SummaryRow } from "../../rules/index.ts";
-import type { Translate } from "./translate.ts";
 
-export function rowStatusText({ status }: SummaryRow, t: Translate): string {
-  return { yes: t("yes"), no: t("no"), notTested: t("not tested") }[status];
+export function rowStatusText({ status }: SummaryRow): string {
+  return { yes: "yes", no: "no", notTested: "not tested" }[status];
 }

@@ -15,7 +15,6 @@ import type { CommandHandler } from "../../../src/commands/lab/command.ts";
 import { Lab } from "../../../src/commands/lab/lab.ts";
 import { Panel } from "../../../src/commands/lab/panel.ts";
 import type { PanelUpdate } from "../../../src/views/panel/index.ts";
-import { inEnglish } from "../../../src/views/wording/sentences/index.ts";
 
 /** A notification, a list or a box for a text, with its buttons or items. */
 interface Shown {
@@ -38,7 +37,6 @@ export class ScriptedHost implements Host {
   #pressed: number | null = null;
   #typed: string | null = null;
   readonly execute: (id: string, ...given: readonly unknown[]) => Promise<unknown>;
-  readonly t = inEnglish;
   readonly output = {
     info: (text: string) => void this.lines.push(text),
     warn: (text: string) => void this.lines.push(text),
@@ -140,10 +138,6 @@ export class ScriptedPanel extends Panel {
 
   protected withoutRun() {
     return { why: "noCluster", hasLastRun: false } as const;
-  }
-
-  protected strings() {
-    return {};
   }
 
   protected opensWithCluster(): boolean {

@@ -20,7 +20,6 @@ import {
   type FormattedLabPart,
   type FormattedResultItem,
 } from "../wording/index.ts";
-import { inEnglish } from "../../../views/wording/sentences/index.ts";
 import { quoteForShell } from "./virtual-report.ts";
 
 /** What the report says about one call of the command, besides the lab's result. */
@@ -52,7 +51,7 @@ export function labResultText(
   options: CheckReportOptions = {},
 ): string {
   const result = chosenResultOf(check, options);
-  const formatted = formatLabResult(result, inEnglish);
+  const formatted = formatLabResult(result);
   const { sentence, parts, short, items, warnings, summary, limits, last } = formatted;
   const command = (...words: readonly string[]) =>
     `raft-lab record ${[folder, ...words].map(quoteForShell).join(" ")}`;
@@ -174,7 +173,7 @@ const maxResultLines = 12;
 
 /** What is shown while the check runs. `resultLines` has the list so far. */
 export function formatCheckProgress(check: LabCheck, millis: number, options: CheckReportOptions) {
-  const { sentence, summary, items } = formatLabResult(chosenResultOf(check, options), inEnglish);
+  const { sentence, summary, items } = formatLabResult(chosenResultOf(check, options));
   const resultLines = items.flatMap(({ heading, verdict, bug }, at) => {
     // Its count of runs changes all the time, and a pipe gets each change.
     if (verdict?.kind === "unsure") return [];
@@ -192,10 +191,10 @@ export function formatCheckProgress(check: LabCheck, millis: number, options: Ch
 export function labResultJson(check: LabCheck, options: CheckReportOptions = {}): object {
   const { isOld = false, chosen } = options;
   const result = labResultOf(check);
-  const { sentence, warnings, limits } = formatLabResult(result, inEnglish);
+  const { sentence, warnings, limits } = formatLabResult(result);
   const verdicts = result.verdicts.map((verdict) => {
     const { kind, passed, before, failure } = verdict;
-    return { kind, fact: bugHeading(verdict, inEnglish), seed: failure.seed, passed, before };
+    return { kind, fact: bugHeading(verdict), seed: failure.seed, passed, before };
   });
   return {
     sentence: isOld ? oldSentence : sentence,
@@ -209,12 +208,7 @@ export function labResultJson(check: LabCheck, options: CheckReportOptions = {})
     bugs: result.bugs.map((bug) => {
       const { reach, cause, tests, shown, runs, failure, isNew } = bug;
       const { seed, seconds } = failure;
-      const about = {
-        fact: bugFact(bug, inEnglish),
-        reach,
-        isNew,
-        mayBeBug: null,
-      };
+      const about = { fact: bugFact(bug), reach, isNew, mayBeBug: null };
       return {
         ...about,
         cause,

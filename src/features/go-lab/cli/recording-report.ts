@@ -30,7 +30,6 @@ import {
   type ListedFinding,
   type ReportedTest,
 } from "../../message-checks/index.ts";
-import { inEnglish } from "../../../views/wording/sentences/index.ts";
 import { formatUndecided } from "../../../hosts/cli/check/exit-code.ts";
 import { accountOfRecording } from "./recording-exit-code.ts";
 
@@ -71,7 +70,7 @@ function isCause({ test, check, places }: ListedFinding, diagnoses: readonly Dia
 function diagnosisLines(diagnosis: Diagnosis, isOnlyRule: boolean): readonly string[] {
   const { test, harm, cause, earlier } = diagnosis;
   if (harm === undefined) return explanationLines(diagnosis, isOnlyRule);
-  const steps = counterexampleLines(formatCounterexample(harm, diagnosis, inEnglish)).map((line) =>
+  const steps = counterexampleLines(formatCounterexample(harm, diagnosis)).map((line) =>
     oneLine(line),
   );
   if (harm.mistake === undefined) return [...steps, ...explanationLines(diagnosis, isOnlyRule)];
@@ -82,32 +81,28 @@ function diagnosisLines(diagnosis: Diagnosis, isOnlyRule: boolean): readonly str
       : [label, ...causeLines(each, test)];
   return [
     ...steps,
-    ...(cause === null ? [] : linesOf(cause, causeHeading(diagnosis, inEnglish))),
-    ...(earlier === undefined ? [] : linesOf(earlier, earlierCauseLabel(earlier, inEnglish))),
+    ...(cause === null ? [] : linesOf(cause, causeHeading(diagnosis))),
+    ...(earlier === undefined ? [] : linesOf(earlier, earlierCauseLabel(earlier))),
   ];
 }
 
 function explanationLines(diagnosis: Diagnosis, isOnlyRule: boolean): readonly string[] {
   const { test, cause, earlier, lastEvents } = diagnosis;
-  const ending = [
-    ...complaintBelowHeadline(diagnosis, inEnglish),
-    ...symptomTexts(diagnosis, inEnglish),
-  ].map(findingDetail);
+  const ending = [...complaintBelowHeadline(diagnosis), ...symptomTexts(diagnosis)].map(
+    findingDetail,
+  );
   const second =
-    earlier === undefined
-      ? []
-      : [earlierCauseLabel(earlier, inEnglish), ...causeLines(earlier, test)];
-  const facts = evidenceTexts(diagnosis, inEnglish).map(findingDetail);
-  const evidence = facts.length === 0 ? [] : [evidenceHeading(inEnglish), ...facts];
+    earlier === undefined ? [] : [earlierCauseLabel(earlier), ...causeLines(earlier, test)];
+  const facts = evidenceTexts(diagnosis).map(findingDetail);
+  const evidence = facts.length === 0 ? [] : [evidenceHeading(), ...facts];
   const calls = serviceFailureTexts(diagnosis).map(findingDetail);
-  const service =
-    calls.length === 0 ? [] : [`${serviceFailureHeading(diagnosis, inEnglish)}:`, ...calls];
+  const service = calls.length === 0 ? [] : [`${serviceFailureHeading(diagnosis)}:`, ...calls];
   const last =
     lastEvents.length === 0 ? [] : ["The last events:", ...lastEvents.map(findingDetail)];
   if (cause === null) {
     return [
-      oneLine(diagnosisText(diagnosis, inEnglish)),
-      findingDetail(diagnosisHeadline(diagnosis, inEnglish)),
+      oneLine(diagnosisText(diagnosis)),
+      findingDetail(diagnosisHeadline(diagnosis)),
       ...service,
       ...last,
       ...second,
@@ -115,8 +110,8 @@ function explanationLines(diagnosis: Diagnosis, isOnlyRule: boolean): readonly s
     ];
   }
   const what = isOnlyRule ? "broke a rule of Raft" : "failed";
-  const head = `${oneLine(test)} ${what}. ${causeHeading(diagnosis, inEnglish)}`;
-  const lines = causeLines(cause, test, diagnosisTexts(diagnosis, inEnglish));
+  const head = `${oneLine(test)} ${what}. ${causeHeading(diagnosis)}`;
+  const lines = causeLines(cause, test, diagnosisTexts(diagnosis));
   return [head, ...lines, ...ending, ...service, ...last, ...second, ...evidence];
 }
 
@@ -127,12 +122,8 @@ export function summaryText(
   notes: readonly string[] = [],
 ): string {
   const findings = recorded.findings.map(exportedFinding);
-  const summary = recordingSummary({ ...recorded, findings }, search, inEnglish);
+  const summary = recordingSummary({ ...recorded, findings }, search);
   const undecided = search === null ? formatUndecided(accountOfRecording(recorded)) : "";
-  const lines = [
-    ...verdictLines(summary, inEnglish),
-    ...notes,
-    ...(undecided === "" ? [] : [undecided]),
-  ];
+  const lines = [...verdictLines(summary), ...notes, ...(undecided === "" ? [] : [undecided])];
   return `\n${lines.map((line) => oneLine(line)).join("\n")}\n`;
 }

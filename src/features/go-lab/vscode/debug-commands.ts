@@ -1,4 +1,4 @@
-import { l10n, Uri } from "vscode";
+import { Uri } from "vscode";
 import type { Run } from "../../../run/index.ts";
 import { digestOfLab, parseSeed, type DebugLocation, type Seed } from "../index.ts";
 import { virtualSeedOf } from "../../../views/panel/index.ts";
@@ -45,15 +45,13 @@ export class DebugCommands {
     if ("refused" in tools) return tools;
     if ((await digestOfLab(origin.lab)) !== origin.digest) {
       return refuse(
-        l10n.t("Your code has changed since this run. Run its seed again, and debug the new run."),
+        "Your code has changed since this run. Run its seed again, and debug the new run.",
         offerSeedRerun(origin.again),
       );
     }
     if (location === undefined) {
       return refuse(
-        l10n.t(
-          "The tester or the network did this, not your code. Choose an event, a message or a print of a node.",
-        ),
+        "The tester or the network did this, not your code. Choose an event, a message or a print of a node.",
       );
     }
     return await this.#start(run, origin, tools, location);
@@ -65,7 +63,7 @@ export class DebugCommands {
     mode: TestMode,
     record: (mode: TestMode) => Promise<TestRunOutcome>,
   ): Promise<TestRunOutcome> {
-    if (others.length > 0) return refuse(l10n.t("The debugger runs one test. Choose that test."));
+    if (others.length > 0) return refuse("The debugger runs one test. Choose that test.");
     const tools = await prepareLabForDebugging(lab);
     if ("refused" in tools) return tools;
     const failing = this.#seeds.of(lab.uri.toString(), name);
@@ -108,16 +106,12 @@ function refuseWithoutOrigin({ description: { about } }: Run): Refused {
   const seed = virtualSeedOf(about);
   if (seed === undefined) {
     return refuse(
-      l10n.t(
-        "Only a Go test in virtual time can be debugged, because its seed reproduces the run.",
-      ),
+      "Only a Go test in virtual time can be debugged, because its seed reproduces the run.",
       ...(about?.kind === "recording" ? [offerSearch({ test: about.test })] : []),
     );
   }
   return refuse(
-    l10n.t(
-      "A saved run does not include the source code. Open its lab, run its seed again, and debug the new run.",
-    ),
+    "A saved run does not include the source code. Open its lab, run its seed again, and debug the new run.",
     offerSeedRerun({ seed }),
   );
 }

@@ -1,4 +1,3 @@
-import { l10n } from "vscode";
 import { argumentFields } from "../../../commands/index.ts";
 import type { Run } from "../../../run/index.ts";
 import {
@@ -36,7 +35,7 @@ export function resolveDebuggedMoment(
     );
   }
   if (run === undefined || session === undefined) {
-    return refuse(l10n.t("There is no run to debug. Find a failure first."));
+    return refuse("There is no run to debug. Find a failure first.");
   }
   const { history, description } = run;
   const { diagnoses = [] } = description;
@@ -60,7 +59,7 @@ export function resolveDebuggedMoment(
 function momentOfProblem(problem: RecordingProblem | undefined): DebuggedMoment | Refused {
   const run = problem?.run.deref();
   if (problem === undefined || run === undefined) {
-    return refuse(l10n.t("This recording is no longer kept. Record the test again."));
+    return refuse("This recording is no longer kept. Record the test again.");
   }
   const { history, description } = run;
   const diagnosis = description.diagnoses?.find(({ test }) => test === problem.test.name);

@@ -12,27 +12,24 @@ import {
   symptomTexts,
   violationTexts,
 } from "../../../views/wording/index.ts";
-import { t } from "../../../hosts/vscode/ui/translate.ts";
 
 /** A diagnosis without its test: the cause, its locations or the last events, the complaint, an earlier mistake, the evidence. */
 export function diagnosisLines(diagnosis: Diagnosis): readonly string[] {
   const { cause, earlier, lastEvents } = diagnosis;
   const isOfService =
     cause !== null && ["held", "partlyJudged"].includes(diagnosis.service?.raft ?? "");
-  const facts = evidenceTexts(diagnosis, t);
+  const facts = evidenceTexts(diagnosis);
   return [
-    ...labelled(causeHeading(diagnosis, t), diagnosisTexts(diagnosis, t), isOfService),
-    ...(cause?.places ?? []).map((location) => formatSourceLocation(location, t)),
-    ...violationTexts(diagnosis, t),
-    ...symptomTexts(diagnosis, t),
+    ...labelled(causeHeading(diagnosis), diagnosisTexts(diagnosis), isOfService),
+    ...(cause?.places ?? []).map((location) => formatSourceLocation(location)),
+    ...violationTexts(diagnosis),
+    ...symptomTexts(diagnosis),
     ...serviceFailureTexts(diagnosis),
     ...lastEvents,
-    ...complaintBelowHeadline(diagnosis, t),
-    ...(earlier === undefined
-      ? []
-      : labelled(earlierCauseLabel(earlier, t), causeTexts(earlier, t))),
-    ...(earlier?.places.slice(0, 1) ?? []).map((location) => formatSourceLocation(location, t)),
-    ...(facts.length === 0 ? [] : [evidenceHeading(t), ...facts]),
+    ...complaintBelowHeadline(diagnosis),
+    ...(earlier === undefined ? [] : labelled(earlierCauseLabel(earlier), causeTexts(earlier))),
+    ...(earlier?.places.slice(0, 1) ?? []).map((location) => formatSourceLocation(location)),
+    ...(facts.length === 0 ? [] : [evidenceHeading(), ...facts]),
   ];
 }
 

@@ -1,4 +1,4 @@
-import { env, l10n, window, workspace } from "vscode";
+import { env, window, workspace } from "vscode";
 import { runName } from "../../../commands/index.ts";
 import { explainRunAsMarkdown } from "../../../views/presenter/index.ts";
 import type { RunExplained } from "../../../hosts/vscode/ui/api.ts";
@@ -9,19 +9,18 @@ import {
   type Refused,
 } from "../../../hosts/vscode/ui/notifications.ts";
 import type { ClusterPanel } from "../../../hosts/vscode/window/panel.ts";
-import { t } from "../../../hosts/vscode/ui/translate.ts";
 
 /** Opens a new document that explains what led to the first error in the run on the panel. */
 export async function explainRun({
   run,
 }: Pick<ClusterPanel, "run">): Promise<RunExplained | Refused> {
   if (run === undefined) {
-    return refuse(l10n.t("There is no run to explain. Record a test or open a run first."));
+    return refuse("There is no run to explain. Record a test or open a run first.");
   }
   const { history, members } = run;
   const { diagnoses } = run.description;
-  const title = runName(run) ?? l10n.t("A Raft cluster");
-  const text = explainRunAsMarkdown({ history, members, title, diagnoses }, t);
+  const title = runName(run) ?? "A Raft cluster";
+  const text = explainRunAsMarkdown({ history, members, title, diagnoses });
   const document = await workspace.openTextDocument({ language: "markdown", content: text });
   await window.showTextDocument(document);
   void offerCopy(text);
@@ -29,9 +28,8 @@ export async function explainRun({
 }
 
 async function offerCopy(text: string): Promise<void> {
-  const question = l10n.t("You can copy this explanation and paste it into a question.");
-  if ((await notifyWithButtons("information", question, [{ label: l10n.t("Copy") }])) === undefined)
-    return;
+  const question = "You can copy this explanation and paste it into a question.";
+  if ((await notifyWithButtons("information", question, [{ label: "Copy" }])) === undefined) return;
   await env.clipboard.writeText(text);
-  showDoneStatus(l10n.t("Explanation copied"));
+  showDoneStatus("Explanation copied");
 }

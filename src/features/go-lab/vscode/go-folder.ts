@@ -1,4 +1,4 @@
-import { ConfigurationTarget, env, l10n, window, workspace } from "vscode";
+import { ConfigurationTarget, env, window, workspace } from "vscode";
 import { findGoInFolder, type GoInstallation } from "../index.ts";
 import type { GoChosen } from "../../../hosts/vscode/ui/api.ts";
 import {
@@ -17,13 +17,13 @@ export async function chooseGoFolder(): Promise<GoChosen | Refused | undefined> 
   // The check runs a program of the folder, and the dialog opens in the workspace.
   if (!workspace.isTrusted) {
     return refuseUntrusted(
-      l10n.t("Raft Lab runs Go only in a trusted workspace. Trust the workspace first."),
+      "Raft Lab runs Go only in a trusted workspace. Trust the workspace first.",
     );
   }
   const [chosen] =
     (await window.showOpenDialog({
-      title: l10n.t("Choose the Folder in Which Go Is Installed"),
-      openLabel: l10n.t("Use This Go"),
+      title: "Choose the Folder in Which Go Is Installed",
+      openLabel: "Use This Go",
       canSelectFiles: false,
       canSelectFolders: true,
     })) ?? [];
@@ -32,15 +32,12 @@ export async function chooseGoFolder(): Promise<GoChosen | Refused | undefined> 
   const go = await findGoInFolder(folder);
   if (go === undefined) {
     return refuse(
-      l10n.t(
-        "{0} contains no working Go installation. Choose the folder that contains bin/go, or bin\\go.exe on Windows.",
-        folder,
-      ),
+      `${folder} contains no working Go installation. Choose the folder that contains bin/go, or bin\\go.exe on Windows.`,
       offerGoFolder(),
     );
   }
   await workspace.getConfiguration().update(setting, folder, ConfigurationTarget.Global);
-  const text = l10n.t("Your tests now run with Go {0}. Start your test again.", go.version);
+  const text = `Your tests now run with Go ${go.version}. Start your test again.`;
   notify("information", text, [offerSetting()]);
   return { folder, version: go.version };
 }
@@ -53,21 +50,18 @@ export async function findConfiguredGo(): Promise<GoInstallation | Refused | und
   if (go !== undefined) return go;
   // Another Go would give every seed another run, so we do not take one unasked.
   return refuse(
-    l10n.t(
-      "{0} contains no working Go installation. Choose another folder, or clear the setting raftLab.goFolder.",
-      folder,
-    ),
+    `${folder} contains no working Go installation. Choose another folder, or clear the setting raftLab.goFolder.`,
     offerGoFolder(),
     offerSetting(),
   );
 }
 
 export function offerGoFolder(): NotificationButton {
-  return { label: l10n.t("Choose Go's Folder"), command: "raftLab.chooseGoFolder" };
+  return { label: "Choose Go's Folder", command: "raftLab.chooseGoFolder" };
 }
 
 function offerSetting(): NotificationButton {
-  const label = l10n.t("Open Settings");
+  const label = "Open Settings";
   // In a remote window, such as one in WSL, only the tab of that computer shows this setting.
   return env.remoteName === undefined
     ? { label, command: "workbench.action.openSettings", argument: setting }

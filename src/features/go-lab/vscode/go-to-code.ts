@@ -1,4 +1,4 @@
-import { l10n, Location, ViewColumn, window, Range, Uri } from "vscode";
+import { Location, ViewColumn, window, Range, Uri } from "vscode";
 import { argumentFields } from "../../../commands/index.ts";
 import type { Finding, SourceLocation } from "../../../rules/index.ts";
 import type { HandlerShown } from "../../../hosts/vscode/ui/api.ts";
@@ -23,15 +23,13 @@ export async function goToCode(
   if (location !== undefined) return await goToLocation(location, panel.hasFocus, labs);
   const method = meant ?? finding?.method;
   if (method === undefined) {
-    return refuse(
-      l10n.t("Select a message or a finding of a recorded test on the cluster panel first."),
-    );
+    return refuse("Select a message or a finding of a recorded test on the cluster panel first.");
   }
   for (const lab of labs) {
     const found = await handlerIn(lab, method);
     if (found !== undefined) return await show(found, panel.hasFocus);
   }
-  return refuse(l10n.t("No method {0} was found in the Go files of the lab.", method));
+  return refuse(`No method ${method} was found in the Go files of the lab.`);
 }
 
 type CodeLocation = Pick<SourceLocation, "file" | "line">;
@@ -47,12 +45,7 @@ async function goToLocation(
     if (found !== undefined)
       return await show(new Location(found.uri, found.range.start), isOnPanel);
   }
-  return refuse(
-    l10n.t(
-      "No line {0} was found in the Go files of the lab.",
-      `${location.file}:${location.line}`,
-    ),
-  );
+  return refuse(`No line ${location.file}:${location.line} was found in the Go files of the lab.`);
 }
 
 function locationNamed(raw: unknown): CodeLocation | undefined {

@@ -1,4 +1,4 @@
-import { FileType, l10n, Uri, workspace, type TextDocument } from "vscode";
+import { FileType, Uri, workspace, type TextDocument } from "vscode";
 import { findLab, findRecordingObstacle, type GoLab } from "../index.ts";
 
 /** A student's Raft, with the tests of the lab. */
@@ -39,7 +39,7 @@ export async function explainUnrecordableLabs(
     const cause = await findRecordingObstacle(folder.fsPath);
     if (cause === undefined) continue;
     const name = workspace.asRelativePath(folder);
-    return l10n.t("The tests in {0} cannot be recorded: {1}.", name, cause);
+    return `The tests in ${name} cannot be recorded: ${cause}.`;
   }
   return undefined;
 }

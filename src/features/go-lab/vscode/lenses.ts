@@ -1,4 +1,4 @@
-import { l10n, type Command } from "vscode";
+import type { Command } from "vscode";
 import { defaultCheckMinutes } from "../index.ts";
 import type { CommandId } from "../../../hosts/vscode/ui/command-table.ts";
 import type { CheckedLab } from "./check/checked-lab.ts";
@@ -35,17 +35,14 @@ function commandsForLab(
 ): readonly OurCommand[] {
   const check: OurCommand = {
     command: "raftLab.checkLab",
-    title: l10n.t("Check My Lab"),
-    tooltip: l10n.t(
-      "Runs all tests in virtual time, seed after seed, for up to {0} minutes, and shows which parts pass and which bugs remain",
-      defaultCheckMinutes,
-    ),
+    title: "Check My Lab",
+    tooltip: `Runs all tests in virtual time, seed after seed, for up to ${defaultCheckMinutes} minutes, and shows which parts pass and which bugs remain`,
     arguments: [{ folder }],
   };
   const sentence = checked?.result?.formatted.sentence;
   if (sentence === undefined) return [check];
-  const title = checked?.isOld === true ? l10n.t("Before your edit: {0}", sentence) : sentence;
-  const tooltip = l10n.t("Shows the full result");
+  const title = checked?.isOld === true ? `Before your edit: ${sentence}` : sentence;
+  const tooltip = "Shows the full result";
   return [check, { ...check, title, tooltip, arguments: [{ folder, isShown: true }] }];
 }
 
@@ -53,26 +50,21 @@ function commandsFor(test: object, failing: LabSeed | undefined): readonly OurCo
   return [
     {
       command: "raftLab.recordTest",
-      title: l10n.t("Run and Record"),
-      tooltip: l10n.t("Runs this test and shows on the cluster panel what your nodes do"),
+      title: "Run and Record",
+      tooltip: "Runs this test and shows on the cluster panel what your nodes do",
       arguments: [test],
     },
     {
       command: "raftLab.findFailure",
-      title: l10n.t("Find a Failure"),
-      tooltip: l10n.t(
-        "Runs this test in virtual time, seed after seed, for up to {0} minutes, and shows the run that fails",
-        defaultSearchMinutes,
-      ),
+      title: "Find a Failure",
+      tooltip: `Runs this test in virtual time, seed after seed, for up to ${defaultSearchMinutes} minutes, and shows the run that fails`,
       arguments: [test],
     },
     ...(failing === undefined ? [] : commandsForSeed(failing)),
     {
       command: "raftLab.recordTest",
-      title: l10n.t("More…"),
-      tooltip: l10n.t(
-        "Debugs this test, runs it with -race, or repeats it in real time until it fails",
-      ),
+      title: "More…",
+      tooltip: "Debugs this test, runs it with -race, or repeats it in real time until it fails",
       arguments: [{ ...test, way: "ask" }],
     },
   ];
@@ -82,14 +74,14 @@ function commandsForSeed(failing: LabSeed): readonly OurCommand[] {
   return [
     {
       command: "raftLab.runSeedAgain",
-      title: l10n.t("Run This Seed Again"),
-      tooltip: l10n.t("Reproduces the failed run, with your new prints: seed {0}", failing.seed),
+      title: "Run This Seed Again",
+      tooltip: `Reproduces the failed run, with your new prints: seed ${failing.seed}`,
       arguments: [failing],
     },
     {
       command: "raftLab.debugSeed",
-      title: l10n.t("Debug"),
-      tooltip: l10n.t("Debugs the failed run from its start: seed {0}", failing.seed),
+      title: "Debug",
+      tooltip: `Debugs the failed run from its start: seed ${failing.seed}`,
       arguments: [failing],
     },
   ];

@@ -1,4 +1,4 @@
-import { env, l10n, workspace, type Uri } from "vscode";
+import { env, workspace, type Uri } from "vscode";
 import { argumentFields } from "../../../commands/index.ts";
 import { unreachable } from "../../../raft/index.ts";
 import { findDelve, findGoForLab, findLab, type DebugLaunch, type GoForLab } from "../index.ts";
@@ -13,7 +13,7 @@ export async function prepareLabForTests(
 ): Promise<Extract<GoForLab, { readonly kind: "found" }> | Refused> {
   if (!workspace.isTrusted) {
     return refuseUntrusted(
-      l10n.t("A test runs the code of this workspace. Trust the workspace to record its tests."),
+      "A test runs the code of this workspace. Trust the workspace to record its tests.",
     );
   }
   // The lab's go.mod may have changed since the lab was found.
@@ -23,7 +23,7 @@ export async function prepareLabForTests(
   const found = await findGoForLab(lab, chosen?.path ?? namedTool(lab.uri, "go", "goroot"));
   if (found.kind !== "found") return refuseFor(found, lab);
   if (!(await areSaved(lab))) {
-    return refuse(l10n.t("A file of the lab could not be saved. Save it, then try again."));
+    return refuse("A file of the lab could not be saved. Save it, then try again.");
   }
   return found;
 }
@@ -36,7 +36,7 @@ export async function prepareLabForDebugging(lab: StudentLab): Promise<Debugging
   if ("refused" in ready) return ready;
   const delve = await findDelve(ready.go, namedTool(lab.uri, "dlv"));
   if (delve.kind === "found") return { go: ready.go.path, delve: delve.path };
-  void notifyWithButtons("warning", delve.text, [{ label: l10n.t("Copy the Command") }]).then(
+  void notifyWithButtons("warning", delve.text, [{ label: "Copy the Command" }]).then(
     (pressed) => pressed && env.clipboard.writeText(delve.command),
   );
   return { refused: delve.text };
@@ -49,21 +49,16 @@ function refuseFor(
   switch (found.kind) {
     case "windows":
       return refuse(
-        l10n.t("This edition of the lab does not run directly on Windows. Open its folder in WSL."),
+        "This edition of the lab does not run directly on Windows. Open its folder in WSL.",
       );
     case "missing":
       return refuse(
-        l10n.t("Go was not found. Install it from go.dev, or choose its folder."),
+        "Go was not found. Install it from go.dev, or choose its folder.",
         offerGoFolder(),
       );
     case "old":
       return refuse(
-        l10n.t(
-          "This lab needs Go {0}, and {1} is version {2}. Install a newer Go, or choose its folder.",
-          minimumGo,
-          found.go.path,
-          found.go.version,
-        ),
+        `This lab needs Go ${minimumGo}, and ${found.go.path} is version ${found.go.version}. Install a newer Go, or choose its folder.`,
         offerGoFolder(),
       );
     default:

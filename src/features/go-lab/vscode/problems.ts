@@ -4,7 +4,6 @@ import {
   Diagnostic,
   DiagnosticRelatedInformation,
   DiagnosticSeverity,
-  l10n,
   languages,
   Location,
   type CodeActionContext,
@@ -18,7 +17,6 @@ import type { Run } from "../../../run/index.ts";
 import { virtualSeedOf } from "../../../views/panel/index.ts";
 import { formatSourceLocation } from "../../../views/wording/index.ts";
 import type { CommandId } from "../../../hosts/vscode/ui/command-table.ts";
-import { t } from "../../../hosts/vscode/ui/translate.ts";
 import { diagnosisLines } from "./diagnosis-lines.ts";
 import type { StudentLab } from "./labs.ts";
 import { toEditorLocation } from "./editor-location.ts";
@@ -160,10 +158,10 @@ export class Problems {
         action.diagnostics = [diagnostic];
         return action;
       };
-      const show = actionFor(l10n.t("Show on the Cluster Panel"), showFinding, problem.id);
+      const show = actionFor("Show on the Cluster Panel", showFinding, problem.id);
       if (virtualSeedOf(problem.run.deref()?.description.about ?? null) === undefined)
         return [show];
-      return [show, actionFor(l10n.t("Debug This Moment"), debugMoment, { problem: problem.id })];
+      return [show, actionFor("Debug This Moment", debugMoment, { problem: problem.id })];
     });
   }
 
@@ -183,14 +181,14 @@ export class Problems {
     );
     const { uri, range } = first ?? ofTest;
     const diagnostic = new Diagnostic(range, text, severity);
-    diagnostic.source = l10n.t("Raft Lab: {0}", test.name);
+    diagnostic.source = `Raft Lab: ${test.name}`;
     if (section !== "") diagnostic.code = section;
     diagnostic.relatedInformation = [
       ...further.flatMap((location, at) => {
         const line = locations[at + 1]?.code ?? "";
         return location === undefined ? [] : [new DiagnosticRelatedInformation(location, line)];
       }),
-      new DiagnosticRelatedInformation(ofTest, l10n.t("The recorded test")),
+      new DiagnosticRelatedInformation(ofTest, "The recorded test"),
     ];
     // While the files were read, the test may have been recorded again, or its diagnosis may have come.
     if (this.#seen.get(key) !== id) return;
@@ -231,11 +229,11 @@ function keyOf({ item }: LabTest, code: string, [location]: readonly SourceLocat
 }
 
 function textOf({ text, certainty, places: [location] = [] }: Finding): string {
-  const what = certainty === "likely" ? l10n.t("A hint: {0}", text) : text;
+  const what = certainty === "likely" ? `A hint: ${text}` : text;
   // The underlined line may be innocent, so the text says why it is underlined.
   const needsReason =
     location !== undefined && (location.precision !== "exact" || location.did !== undefined);
-  return needsReason ? `${what} (${formatSourceLocation(location, t)})` : what;
+  return needsReason ? `${what} (${formatSourceLocation(location)})` : what;
 }
 
 /** VS Code's Problems do not list hints, so a likely finding is shown as information. */

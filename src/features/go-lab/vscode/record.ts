@@ -1,4 +1,4 @@
-import { l10n, type TestRun } from "vscode";
+import type { TestRun } from "vscode";
 import type { Finding } from "../../../rules/index.ts";
 import { firstMomentToShow } from "../../../run/history/index.ts";
 import { Run } from "../../../run/index.ts";
@@ -6,7 +6,6 @@ import { createThreadedSource } from "../../../run/node/index.ts";
 import { seedText, type RecordingMessage, type RecordingTask, type TestsResult } from "../index.ts";
 import type { TraceEvent } from "../../../trace/index.ts";
 import { verdictLines } from "../../message-checks/index.ts";
-import { t } from "../../../hosts/vscode/ui/translate.ts";
 import { threadFor } from "../../../hosts/vscode/ui/thread.ts";
 import type { WindowContext } from "../../../hosts/vscode/window/window-context.ts";
 import { Throttle } from "../../../hosts/vscode/ui/throttle.ts";
@@ -80,7 +79,7 @@ export async function record(
   const show = new Show(run, config, recorder);
   // The very first build compiles Go's own library, which takes a minute or more.
   const building = setTimeout(() => {
-    if (!show.hasBegun && isPlain(config)) reportProgress(l10n.t("Go is building the test"));
+    if (!show.hasBegun && isPlain(config)) reportProgress("Go is building the test");
   }, longBuildMillis);
   let result: TestsResult | undefined;
   try {
@@ -96,7 +95,7 @@ export async function record(
   }
   const diagnoses = [...(result?.diagnoses ?? []), ...report.brokenRules];
   await report.end(result ?? null, result && (await recorder.note({ ...result, diagnoses })));
-  if (result !== undefined) report.conclude(verdictLines(summaryOfTests(result), t));
+  if (result !== undefined) report.conclude(verdictLines(summaryOfTests(result)));
   await problems.diagnose(result?.diagnoses ?? [], tests, run);
   return result;
 }
@@ -108,11 +107,11 @@ function onMessage(
 ): void {
   if (message.kind === "output") return report.print(message.text);
   if (message.kind === "brokenRules") return report.takeBrokenRules(message.diagnoses);
-  if (message.kind === "passed") return reportProgress(l10n.t("{0} runs passed", message.runs));
+  if (message.kind === "passed") return reportProgress(`${message.runs} runs passed`);
   if (message.kind === "notice") report.remark(message.notice.text);
   if (message.kind === "seed") {
     report.enter(message.seed.test);
-    report.remark(l10n.t("This is seed {0}.", seedText(message.seed)));
+    report.remark(`This is seed ${seedText(message.seed)}.`);
   }
   progress.onMessage(message);
 }

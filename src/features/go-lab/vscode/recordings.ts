@@ -1,5 +1,4 @@
 import {
-  l10n,
   languages,
   TestRunProfileKind,
   TestRunRequest,
@@ -90,7 +89,7 @@ export class Recordings implements Disposable {
     const modes = testModeItems().filter(({ hasLens }) => hasLens);
     for (const [at, testMode] of modes.entries())
       this.#addProfile(testMode, TestRunProfileKind.Run, at === 0);
-    controller.createRunProfile(l10n.t("Check My Lab"), TestRunProfileKind.Run, (request, token) =>
+    controller.createRunProfile("Check My Lab", TestRunProfileKind.Run, (request, token) =>
       this.#checkChosen(request, token),
     );
     this.#addProfile(debugModeItem(), TestRunProfileKind.Debug, true);
@@ -139,9 +138,8 @@ export class Recordings implements Disposable {
     const obstacle = await this.#lookFor({ folder });
     if (obstacle !== undefined) return refuse(obstacle);
     const named = testsFromArguments({ folder }, this.tests);
-    if (named?.length === 0)
-      return refuse(l10n.t("This folder contains no tests of the Raft lab."));
-    const lab = await promptForLab(named ?? this.tests, l10n.t("Check My Lab"));
+    if (named?.length === 0) return refuse("This folder contains no tests of the Raft lab.");
+    const lab = await promptForLab(named ?? this.tests, "Check My Lab");
     if (lab === undefined) return undefined;
     return await (isShown === true ? this.#checks.showResult(lab) : this.#checks.check(lab, mode));
   }
@@ -156,7 +154,7 @@ export class Recordings implements Disposable {
 
   /** `raftLab.recordTest`. */
   record(raw: unknown): TestCommandResult {
-    return this.#runNamed(raw, l10n.t("Record Test"), (areNamed) =>
+    return this.#runNamed(raw, "Record Test", (areNamed) =>
       areNamed ? parseTestMode(raw) : promptForTestMode(),
     );
   }
@@ -165,16 +163,16 @@ export class Recordings implements Disposable {
   async findFailure(raw: unknown): TestCommandResult {
     const testMode = parseSearchMode(raw);
     if ("refused" in testMode) return testMode;
-    return await this.#runNamed(raw, l10n.t("Find a Failure"), () => Promise.resolve(testMode));
+    return await this.#runNamed(raw, "Find a Failure", () => Promise.resolve(testMode));
   }
 
   /** `raftLab.runSeedAgain`. */
   async runSeedAgain(raw: unknown): TestCommandResult {
     const meant = this.#seedMeant(raw);
     if (meant === undefined) {
-      return refuse(l10n.t("There is no seed to run again. Find a failure first."), offerSearch());
+      return refuse("There is no seed to run again. Find a failure first.", offerSearch());
     }
-    return await this.#runSeed(meant, l10n.t("Run This Seed Again"), {});
+    return await this.#runSeed(meant, "Run This Seed Again", {});
   }
 
   /** `raftLab.debugSeed`. For a test without a seed, it takes the seed with which that test has failed. */
@@ -256,11 +254,11 @@ export class Recordings implements Disposable {
     const tests = named ?? (await promptForTests(this.tests, title));
     if (tests === undefined) return undefined;
     const [first, ...others] = tests;
-    if (first === undefined) return refuse(l10n.t("The lab has no test or part with this name."));
+    if (first === undefined) return refuse("The lab has no test or part with this name.");
     const testMode = await ask(named !== null);
     if (testMode === undefined || "refused" in testMode) return testMode;
     if (testMode.seed !== undefined && others.length > 0) {
-      return refuse(l10n.t("A seed runs one test. Name that test."));
+      return refuse("A seed runs one test. Name that test.");
     }
     const chosen = await withShardGroup(testMode, first.lab, argumentFields(raw)["group"]);
     if (chosen === undefined) return undefined;
@@ -293,9 +291,7 @@ export class Recordings implements Disposable {
       if (obstacle !== undefined) return obstacle;
     }
     if (this.tests.length > 0) return undefined;
-    return l10n.t(
-      "No tests of the Raft lab of MIT 6.5840 were found. Open the folder that contains its src/raft.",
-    );
+    return "No tests of the Raft lab of MIT 6.5840 were found. Open the folder that contains its src/raft.";
   }
 
   async #checkChosen(request: TestRunRequest, token: CancellationToken): Promise<void> {
@@ -336,11 +332,10 @@ export class Recordings implements Disposable {
    */
   #areAllMeant(): Promise<boolean> {
     return askToConfirm({
-      question: l10n.t("Record all {0} tests of the lab?", this.tests.length),
-      detail: l10n.t(
+      question: `Record all ${this.tests.length} tests of the lab?`,
+      detail:
         "This takes many minutes. If the Go extension runs the same tests at the same time, some may fail because the computer is busy.",
-      ),
-      yes: l10n.t("Record All"),
+      yes: "Record All",
     });
   }
 }

@@ -1,4 +1,3 @@
-import { l10n } from "vscode";
 import { argumentFields } from "../../../commands/index.ts";
 import { pickOrType } from "../../../hosts/vscode/ui/ask.ts";
 import { realTimeWorkerCount, type RepeatOptions } from "../index.ts";
@@ -15,15 +14,15 @@ export async function promptForRepeat(): Promise<RepeatOptions | Refused | undef
     ...[10, 60].map((minutes) => minutesItem(minutes)),
   ];
   const chosen = await pickOrType({
-    title: l10n.t("Repeat Until It Fails"),
-    placeholder: l10n.t("How often or how long? Type a number of runs, or a time such as 30 min"),
+    title: "Repeat Until It Fails",
+    placeholder: "How often or how long? Type a number of runs, or a time such as 30 min",
     items,
     typed: parseRepeatInput,
   });
   if (chosen === undefined) return undefined;
   return (
     chosen.repeat ??
-    refuse(l10n.t("{0} is neither a number of runs nor a time such as 30 min.", chosen.label))
+    refuse(`${chosen.label} is neither a number of runs nor a time such as 30 min.`)
   );
 }
 
@@ -63,9 +62,9 @@ export function parseRepeatInput(text: string): RepeatItem {
 }
 
 function timesItem(times: number): RepeatItem {
-  return { label: l10n.t("{0} times", times), repeat: parseRepeatOptions({ times }) ?? null };
+  return { label: `${times} times`, repeat: parseRepeatOptions({ times }) ?? null };
 }
 
 function minutesItem(minutes: number): RepeatItem {
-  return { label: l10n.t("{0} minutes", minutes), repeat: parseRepeatOptions({ minutes }) ?? null };
+  return { label: `${minutes} minutes`, repeat: parseRepeatOptions({ minutes }) ?? null };
 }

@@ -1,4 +1,3 @@
-import { l10n } from "vscode";
 import { causeText, diagnosisText, formatSourceLocation } from "../../../views/wording/index.ts";
 import { hasGaps, verdictBrief, type VerdictSummary } from "../../message-checks/index.ts";
 import { recordingSummary } from "../wording/index.ts";
@@ -7,7 +6,6 @@ import {
   showDoneStatus,
   type NotificationButton,
 } from "../../../hosts/vscode/ui/notifications.ts";
-import { t } from "../../../hosts/vscode/ui/translate.ts";
 import type { TestRecorded } from "./test-recorded.ts";
 
 export interface RecordingNotificationOptions {
@@ -28,37 +26,37 @@ export function showRecordingResult(options: RecordingNotificationOptions): void
   const explain = offersToExplain(isShown);
   if (diagnoses.length > 0 && isInSight) {
     // The panel does not say how many runs it took.
-    if (isRepeated) notify("warning", l10n.t("{0} failed in run {1}.", name, run), []);
+    if (isRepeated) notify("warning", `${name} failed in run ${run}.`, []);
     return undefined;
   }
   if (diagnoses.length > 0 || findings.some(({ isHint }) => !isHint)) {
-    const problems: NotificationButton = { label: l10n.t("Show Problems"), command: showProblems };
+    const problems: NotificationButton = { label: "Show Problems", command: showProblems };
     return notify("warning", recordingFailureText(options), [problems, ...explain]);
   }
   if (exitCode !== 0 && tests.length === 0 && recorded.isPlain !== true) {
-    return notify("warning", l10n.t("Go could not build or start {0}.", name), [offerTestOutput()]);
+    return notify("warning", `Go could not build or start ${name}.`, [offerTestOutput()]);
   }
   if (exitCode !== 0) return notify("warning", recordingFailureText(options), explain);
   if (isRepeated) {
-    const text = l10n.t("{0} did not fail in {1} runs. The last run:", name, run);
+    const text = `${name} did not fail in ${run} runs. The last run:`;
     return notify("information", `${text} ${briefTestSummary(recorded)}`, offersForGaps(recorded));
   }
   // The status bar has no room for the summary.
   showDoneStatus(
     hasGaps(summaryOfTests(recorded))
-      ? l10n.t("{0} passed; the test output shows what was not checked", name)
-      : l10n.t("{0} passed", name),
+      ? `${name} passed; the test output shows what was not checked`
+      : `${name} passed`,
   );
 }
 
 export function summaryOfTests(recorded: TestRecorded): VerdictSummary {
   const { seed = null, search = null } = recorded.virtual ?? {};
-  return recordingSummary(recorded, seed === null ? search : null, t);
+  return recordingSummary(recorded, seed === null ? search : null);
 }
 
 export function briefTestSummary(recorded: TestRecorded): string {
-  const where = l10n.t("The test output shows what was not checked.");
-  return verdictBrief(summaryOfTests(recorded), where, t);
+  const where = "The test output shows what was not checked.";
+  return verdictBrief(summaryOfTests(recorded), where);
 }
 
 export function offersForGaps(recorded: TestRecorded): readonly NotificationButton[] {
@@ -79,34 +77,32 @@ export function recordingFailureText({
     // In virtual time, a broken rule has a diagnosis even if the tester has not failed the test.
     const text =
       exitCode === 0 && cause !== null
-        ? l10n.t("{0} broke a rule of Raft: {1}", test, causeText(cause, t))
-        : diagnosisText(diagnosis, t);
+        ? `${test} broke a rule of Raft: ${causeText(cause)}`
+        : diagnosisText(diagnosis);
     return [
-      ...(isRepeated ? [l10n.t("In run {0}:", run)] : []),
-      ...(diagnoses.length > 1 ? [l10n.t("{0} tests failed.", diagnoses.length)] : []),
-      location === undefined ? text : `${text} (${formatSourceLocation(location, t)})`,
+      ...(isRepeated ? [`In run ${run}:`] : []),
+      ...(diagnoses.length > 1 ? [`${diagnoses.length} tests failed.`] : []),
+      location === undefined ? text : `${text} (${formatSourceLocation(location)})`,
     ].join(" ");
   }
   const certain = findings.find(({ isHint }) => !isHint);
   if (certain !== undefined) {
     return exitCode === 0
-      ? l10n.t("{0} passed, but breaks a rule of Raft: {1}", name, certain.text)
-      : l10n.t("{0} failed, and breaks a rule of Raft: {1}", name, certain.text);
+      ? `${name} passed, but breaks a rule of Raft: ${certain.text}`
+      : `${name} failed, and breaks a rule of Raft: ${certain.text}`;
   }
-  const how = isRepeated
-    ? l10n.t("{0} failed in run {1}.", name, run)
-    : l10n.t("{0} failed.", name);
+  const how = isRepeated ? `${name} failed in run ${run}.` : `${name} failed.`;
   // The last hint is the one about the tester's complaint.
   const hint = findings.at(-1);
-  return hint === undefined ? how : `${how} ${l10n.t("A hint: {0}", hint.text)}`;
+  return hint === undefined ? how : `${how} A hint: ${hint.text}`;
 }
 
 export function offersToExplain(isShown: boolean): readonly NotificationButton[] {
-  return isShown ? [{ label: l10n.t("Explain"), command: "raftLab.explainRun" }] : [];
+  return isShown ? [{ label: "Explain", command: "raftLab.explainRun" }] : [];
 }
 
 export function offerTestOutput(): NotificationButton {
-  return { label: l10n.t("Show Test Output"), command: "testing.showMostRecentOutput" };
+  return { label: "Show Test Output", command: "testing.showMostRecentOutput" };
 }
 
 const showProblems = "workbench.actions.view.problems";

@@ -1,4 +1,3 @@
-import { l10n } from "vscode";
 import { argumentFields } from "../../../commands/index.ts";
 import { parseSeed, type Seed, type SeedSearchOptions } from "../index.ts";
 import { refuse, type Refused } from "../../../hosts/vscode/ui/notifications.ts";
@@ -16,7 +15,7 @@ export function parseSearchOptions(raw: unknown): SeedSearchOptions | Refused {
   const { seeds, minutes } = argumentFields(raw);
   if (seeds === undefined && minutes === undefined) return defaultSearchOptions;
   if (!isLimit(seeds) || !isLimit(minutes)) {
-    return refuse(l10n.t("To limit a search, specify a whole number of seeds or minutes."));
+    return refuse("To limit a search, specify a whole number of seeds or minutes.");
   }
   return { seeds: seeds ?? Infinity, millis: (minutes ?? Infinity) * 60_000 };
 }
@@ -30,5 +29,5 @@ export function parseSeedArgument(raw: unknown): Seed | Refused {
   const { seed } = argumentFields(raw);
   const read =
     typeof seed === "string" || typeof seed === "number" ? parseSeed(String(seed)) : undefined;
-  return read ?? refuse(l10n.t("A seed is a number, or a text such as 4711-k3f9-Rejoin3B."));
+  return read ?? refuse("A seed is a number, or a text such as 4711-k3f9-Rejoin3B.");
 }

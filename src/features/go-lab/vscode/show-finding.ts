@@ -1,4 +1,3 @@
-import { l10n } from "vscode";
 import type { FindingShown } from "../../../hosts/vscode/ui/api.ts";
 import { refuse, type Refused } from "../../../hosts/vscode/ui/notifications.ts";
 import type { ClusterPanel } from "../../../hosts/vscode/window/panel.ts";
@@ -11,7 +10,7 @@ export function showFinding(
 ): FindingShown | Refused {
   const run = problem?.run.deref();
   if (problem === undefined || run === undefined) {
-    return refuse(l10n.t("This recording is no longer kept. Record the test again."));
+    return refuse("This recording is no longer kept. Record the test again.");
   }
   const { seq } = problem;
   panel.showOtherRun(run);

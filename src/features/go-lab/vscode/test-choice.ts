@@ -1,4 +1,4 @@
-import { l10n, type Uri } from "vscode";
+import type { Uri } from "vscode";
 import { argumentFields, type PickItem } from "../../../commands/index.ts";
 import { labPartOfTest } from "../lab-check/index.ts";
 import { uriArgument } from "../../../hosts/vscode/ui/arguments.ts";
@@ -17,7 +17,7 @@ export async function promptForTests(
   title: string,
 ): Promise<readonly LabTest[] | undefined> {
   const items = groupTestsBy(all, ({ lab }) => lab.name).flatMap(itemsOfLab);
-  const placeholder = l10n.t("Which test?");
+  const placeholder = "Which test?";
   return (await pickOne({ title, placeholder, items, active: undefined }))?.tests;
 }
 
@@ -29,7 +29,7 @@ export async function promptForLab(
   const labs = [...new Set(tests.map(({ lab }) => lab))];
   if (labs.length < 2) return labs[0];
   const items = labs.map((lab) => ({ label: lab.name, lab }));
-  const placeholder = l10n.t("Which lab?");
+  const placeholder = "Which lab?";
   return (await pickOne({ title, placeholder, items, active: undefined }))?.lab;
 }
 
@@ -42,13 +42,10 @@ function itemsOfLab(all: readonly LabTest[]): readonly TestsItem[] {
     const part = labPartOfTest(first.name);
     const each = tests.map((test) => ({ label: test.name, description, tests: [test] }));
     if (part === "" || tests.length === 1) return each;
-    return [{ label: l10n.t("All tests of part {0}", part), description, tests }, ...each];
+    return [{ label: `All tests of part ${part}`, description, tests }, ...each];
   });
   if (items[0]?.tests.length === all.length) return items;
-  return [
-    { label: l10n.t("All tests"), description: all[0]?.lab.name ?? "", tests: all },
-    ...items,
-  ];
+  return [{ label: "All tests", description: all[0]?.lab.name ?? "", tests: all }, ...items];
 }
 
 /**

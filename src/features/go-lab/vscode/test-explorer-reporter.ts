@@ -1,4 +1,4 @@
-import { l10n, Location, Position, TestMessage, type TestRun, type Uri } from "vscode";
+import { Location, Position, TestMessage, type TestRun, type Uri } from "vscode";
 import type { Diagnosis } from "../../../rules/index.ts";
 import { parseTestStatusLine, type TestsResult, type TestStatusLine } from "../index.ts";
 import { seedMessageContext } from "../../../hosts/vscode/ui/manifest.ts";
@@ -154,9 +154,7 @@ export class TestExplorerReporter {
     );
     if (diagnosis !== undefined) {
       const verdict =
-        outcome === "passed"
-          ? l10n.t("{0} passed, but breaks a rule of Raft.", name)
-          : l10n.t("{0} failed.", name);
+        outcome === "passed" ? `${name} passed, but breaks a rule of Raft.` : `${name} failed.`;
       const lines = [verdict, ...diagnosisLines(diagnosis)];
       this.#run.appendOutput(`\r\n${lines.join("\r\n  ")}\r\n`, undefined, item);
       const message = await this.#messageWith(diagnosis, lab);

@@ -1,4 +1,3 @@
-import { l10n } from "vscode";
 import { argumentFields } from "../../../commands/index.ts";
 import { pickOne } from "../../../hosts/vscode/ui/ask.ts";
 import type { GoLab, RepeatOptions, Seed, SeedSearchOptions } from "../index.ts";
@@ -33,37 +32,37 @@ export interface TestModeItem {
 /** The first is the default. */
 export function testModeItems(): readonly TestModeItem[] {
   const once = (isRace: boolean) => ({
-    description: l10n.t("once, in real time"),
+    description: "once, in real time",
     isVirtual: false,
     hasLens: !isRace,
     ask: () => Promise.resolve({ isRace, repeat: null }),
   });
   const search = (isRace: boolean) => ({
-    description: l10n.t("many seeds, in virtual time"),
+    description: "many seeds, in virtual time",
     isVirtual: true,
     hasLens: !isRace,
     ask: () => Promise.resolve({ isRace, repeat: null, search: defaultSearchOptions }),
   });
   const repeat = (isRace: boolean) => ({
-    description: l10n.t("many runs, in real time"),
+    description: "many runs, in real time",
     isVirtual: false,
     hasLens: false,
     ask: () => askedMode(isRace),
   });
   return [
-    { label: l10n.t("Run and Record"), ...once(false) },
-    { label: l10n.t("Run and Record with -race"), ...once(true) },
-    { label: l10n.t("Find a Failure"), ...search(false) },
-    { label: l10n.t("Find a Failure with -race"), ...search(true) },
-    { label: l10n.t("Repeat Until It Fails"), ...repeat(false) },
-    { label: l10n.t("Repeat Until It Fails with -race"), ...repeat(true) },
+    { label: "Run and Record", ...once(false) },
+    { label: "Run and Record with -race", ...once(true) },
+    { label: "Find a Failure", ...search(false) },
+    { label: "Find a Failure with -race", ...search(true) },
+    { label: "Repeat Until It Fails", ...repeat(false) },
+    { label: "Repeat Until It Fails with -race", ...repeat(true) },
   ];
 }
 
 export function debugModeItem(): TestModeItem {
   return {
-    label: l10n.t("Debug"),
-    description: l10n.t("one seed from its start, in virtual time"),
+    label: "Debug",
+    description: "one seed from its start, in virtual time",
     isVirtual: true,
     hasLens: false,
     ask: () => Promise.resolve({ isRace: false, repeat: null, isDebugged: true }),
@@ -74,7 +73,7 @@ export function debugModeItem(): TestModeItem {
 export async function promptForTestMode(
   items = testModeItems(),
 ): Promise<TestMode | Refused | undefined> {
-  const [title, placeholder] = [l10n.t("Record Test"), l10n.t("How should it run?")];
+  const [title, placeholder] = ["Record Test", "How should it run?"];
   return await (await pickOne({ title, placeholder, items, active: undefined }))?.ask();
 }
 
@@ -93,9 +92,9 @@ export async function withShardGroup(
   if (groups.length === 0) return mode;
   if (typeof named === "string" || typeof named === "number")
     return { ...mode, group: String(named) };
-  const items = groups.map((group) => ({ label: l10n.t("Group {0}", group), group }));
-  const title = l10n.t("Record Test");
-  const placeholder = l10n.t("Which group should the panel show? All groups are checked.");
+  const items = groups.map((group) => ({ label: `Group ${group}`, group }));
+  const title = "Record Test";
+  const placeholder = "Which group should the panel show? All groups are checked.";
   const chosen = await pickOne({ title, placeholder, items, active: undefined });
   return chosen && { ...mode, group: chosen.group };
 }
@@ -115,7 +114,7 @@ export async function parseTestMode(raw: unknown): Promise<TestMode | Refused | 
   if (repeat === "ask") return await askedMode(isRace);
   const named = parseRepeatOptions(repeat);
   if (named !== undefined) return { isRace, repeat: named };
-  return refuse(l10n.t("To repeat a test, specify a whole number of times or minutes."));
+  return refuse("To repeat a test, specify a whole number of times or minutes.");
 }
 
 /** Reads `{ isRace, seeds, minutes }` from the arguments of a command. */

@@ -1,4 +1,4 @@
-import { l10n, TestMessage, type CancellationToken, type TestRun } from "vscode";
+import { TestMessage, type CancellationToken, type TestRun } from "vscode";
 import { addToOpenRuns } from "../../../commands/index.ts";
 import type { Run } from "../../../run/index.ts";
 import { digestOfLab, type CompleteSeed, type TestsResult } from "../index.ts";
@@ -129,7 +129,7 @@ export class TestRuns {
       );
     } catch (error) {
       // The Test Explorer does not show errors that a run throws, so we report them.
-      const text = l10n.t("{0} could not be recorded: {1}", nameOfTests(tests), errorText(error));
+      const text = `${nameOfTests(tests)} could not be recorded: ${errorText(error)}`;
       for (const { item } of tests) run.errored(item, new TestMessage(text));
       return refuse(text);
     }
@@ -147,7 +147,7 @@ export class TestRuns {
     const keep = (run: Run): void => {
       this.#recentRuns = [run, ...this.#recentRuns].slice(0, maxRecentRuns);
       const { seed } = progress;
-      const name = seed && l10n.t("Seed {0}", seedName(seed));
+      const name = seed && `Seed ${seedName(seed)}`;
       addToOpenRuns(name ?? nameOfTests(config.tests), run, this.#context.lab.runs);
       const again = seedToRepeat(config, progress);
       if (seed && again) this.#origins.set(run, { lab, seed, again, digest });
@@ -213,6 +213,6 @@ function nameOfTests([first, ...others]: readonly [LabTest, ...LabTest[]]): stri
 
 function titleOf({ tests, repeat, search }: RecordingConfig): string {
   const name = nameOfTests(tests);
-  if (search !== undefined) return l10n.t("Looking for a failure in {0}", name);
-  return repeat === null ? l10n.t("Recording {0}", name) : l10n.t("Repeating {0}", name);
+  if (search !== undefined) return `Looking for a failure in ${name}`;
+  return repeat === null ? `Recording ${name}` : `Repeating ${name}`;
 }

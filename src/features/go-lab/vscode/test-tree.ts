@@ -1,5 +1,4 @@
 import {
-  l10n,
   Range,
   tests as vscodeTests,
   type TestController,
@@ -21,7 +20,7 @@ export interface LabTest {
 export class TestTree {
   readonly controller: TestController = vscodeTests.createTestController(
     "raftLab.recording",
-    l10n.t("Raft Lab: Record"),
+    "Raft Lab: Record",
   );
   #tests: readonly LabTest[] = [];
 
@@ -91,7 +90,7 @@ export class TestTree {
     const id = `${lab.id}#${part}`;
     const known = lab.children.get(id);
     if (known !== undefined) return known;
-    const item = this.controller.createTestItem(id, l10n.t("Part {0}", part), lab.uri);
+    const item = this.controller.createTestItem(id, `Part ${part}`, lab.uri);
     lab.children.add(item);
     return item;
   }

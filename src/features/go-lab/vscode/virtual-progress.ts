@@ -1,4 +1,3 @@
-import { l10n } from "vscode";
 import { unreachable } from "../../../raft/index.ts";
 import {
   seedText,
@@ -41,12 +40,12 @@ export class VirtualProgress {
         return this.#reportProgress(countText(message));
       case "seed":
         this.#seed = message.seed;
-        return this.#reportProgress(l10n.t("recording seed {0}", seedName(message.seed)));
+        return this.#reportProgress(`recording seed ${seedName(message.seed)}`);
       case "notice":
         if (isAboutRealTime(message.notice)) {
           this.#seed = undefined;
           this.#count = undefined;
-          this.#reportProgress(l10n.t("running in real time"));
+          this.#reportProgress("running in real time");
         }
         if (isImmediateNotice(message.notice)) {
           const offers = message.needsOtherGo === true ? [offerGoFolder()] : [];
@@ -79,23 +78,18 @@ export function formatBuildProgress({ step, fraction }: MessageOfKind<"building"
   const percent = Math.floor(100 * fraction);
   switch (step) {
     case "building":
-      return l10n.t(
-        "preparing virtual time, {0}%. This is needed only once for each Go installation.",
-        percent,
-      );
+      return `preparing virtual time, ${percent}%. This is needed only once for each Go installation.`;
     case "proving":
-      return l10n.t("checking that a seed reproduces its run");
+      return "checking that a seed reproduces its run";
     case "tests":
-      return l10n.t("Go is building the test");
+      return "Go is building the test";
     default:
       return unreachable(step);
   }
 }
 
 function countText({ count: { seeds }, perSecond }: MessageOfKind<"searching">): string {
-  if (seeds === 0) return l10n.t("the first seeds are running");
+  if (seeds === 0) return "the first seeds are running";
   const rate = perSecond < 10 ? Number(perSecond.toPrecision(2)) : Math.round(perSecond);
-  return seeds === 1
-    ? l10n.t("1 seed, {0} per second", rate)
-    : l10n.t("{0} seeds, {1} per second", seeds, rate);
+  return seeds === 1 ? `1 seed, ${rate} per second` : `${seeds} seeds, ${rate} per second`;
 }

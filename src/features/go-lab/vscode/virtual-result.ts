@@ -1,4 +1,3 @@
-import { l10n } from "vscode";
 import type {
   CompleteSeed,
   SearchCount,
@@ -81,7 +80,7 @@ export function showVirtualResult(
     recordingFailureText({ name: seed.test, recorded, isRepeated: false }),
     ...(sameRun === undefined
       ? textsAbout("otherGo", "otherRun")
-      : [l10n.t("You can add prints and run this seed again: the run stays the same.")]),
+      : ["You can add prints and run this seed again: the run stays the same."]),
   ];
   notify("warning", sentences.join(" "), [offerSeedRerun(again), ...offersToExplain(isShown)]);
 }
@@ -92,48 +91,37 @@ export function showStoppedSearch(
   { count, seed }: Pick<VirtualProgress, "count" | "seed">,
 ): void {
   if (seed !== undefined && again !== undefined) {
-    const text = `${failingText(seed, null)} ${l10n.t("You stopped its recording.")}`;
+    const text = `${failingText(seed, null)} You stopped its recording.`;
     return notify("warning", text, [offerSeedRerun(again)]);
   }
   if (count === undefined || count.seeds === 0) return undefined;
   const sentences = [
     count.seeds === 1
-      ? l10n.t("You stopped the search in {0} after 1 seed, which did not fail.", name)
-      : l10n.t(
-          "You stopped the search in {0} after {1} seeds, and none failed.",
-          name,
-          count.seeds,
-        ),
-    l10n.t(
-      "That proves nothing: some bugs are rare in virtual time, so run the test in real time too.",
-    ),
+      ? `You stopped the search in ${name} after 1 seed, which did not fail.`
+      : `You stopped the search in ${name} after ${count.seeds} seeds, and none failed.`,
+    "That proves nothing: some bugs are rare in virtual time, so run the test in real time too.",
   ];
   notify("information", sentences.join(" "), [offerRealRun(same)]);
 }
 
 function failingText(seed: CompleteSeed, search: SearchCount | null): string {
   return search === null || search.seeds === 1
-    ? l10n.t("{0} fails with seed {1}.", seed.test, seedName(seed))
-    : l10n.t(
-        "{0} fails with seed {1}, found in {2} tries.",
-        seed.test,
-        seedName(seed),
-        search.seeds,
-      );
+    ? `${seed.test} fails with seed ${seedName(seed)}.`
+    : `${seed.test} fails with seed ${seedName(seed)}, found in ${search.seeds} tries.`;
 }
 
 export function offerSeedRerun(argument: Pick<LabSeed, "seed">): NotificationButton {
-  return { label: l10n.t("Run This Seed Again"), command: "raftLab.runSeedAgain", argument };
+  return { label: "Run This Seed Again", command: "raftLab.runSeedAgain", argument };
 }
 
 export function offerSearch(argument?: object): NotificationButton {
-  return { label: l10n.t("Find a Failure"), command: "raftLab.findFailure", argument };
+  return { label: "Find a Failure", command: "raftLab.findFailure", argument };
 }
 
 function offerCheck({ folder }: LabSeed): NotificationButton {
-  return { label: l10n.t("Check My Lab"), command: "raftLab.checkLab", argument: { folder } };
+  return { label: "Check My Lab", command: "raftLab.checkLab", argument: { folder } };
 }
 
 function offerRealRun(argument: object): NotificationButton {
-  return { label: l10n.t("Run in Real Time"), command: "raftLab.recordTest", argument };
+  return { label: "Run in Real Time", command: "raftLab.recordTest", argument };
 }

@@ -28,7 +28,6 @@ import {
   joinWithAnd,
   type FormattedCounterexample,
   type FormattedLocation,
-  type Translate,
 } from "../../../views/wording/index.ts";
 import {
   formatServiceDiagnosis,
@@ -67,21 +66,21 @@ export interface FormattedBug extends FormattedServiceDiagnosis {
 }
 
 /** `listed` has the bugs of all items. */
-export function formatBug(item: FoundItem, listed: readonly LabBug[], t: Translate): FormattedBug {
+export function formatBug(item: FoundItem, listed: readonly LabBug[]): FormattedBug {
   const { bug, bugs } = item;
   const { key, cause, failure } = bug;
-  const [observed = "", ...why] = textsOf(bug, t);
-  const reasons = [...supportingTexts(bug, t), ...why];
+  const [observed = "", ...why] = textsOf(bug);
+  const reasons = [...supportingTexts(bug), ...why];
   const violation = violationOfBug(bug);
   const fact = violation !== undefined && hasObservedFact(cause) ? asSentence(observed) : "";
-  const location = cause && formatCauseLocation(cause, t);
+  const location = cause && formatCauseLocation(cause);
   const reach = reaches.find((each) => bugs.some((one) => one.reach === each)) ?? bug.reach;
-  const doubt = doubtText(bug, t);
-  const finder = finderText(bugs, reach, t);
-  const where = location === null ? "" : briefLocationText(location, bug, t);
+  const doubt = doubtText(bug);
+  const finder = finderText(bugs, reach);
+  const where = location === null ? "" : briefLocationText(location, bug);
   // A hint alone may not say what is wrong.
   const isOnlyHint = bug.kind === "course" && cause?.isHint === true;
-  const complaint = isOnlyHint ? complaintBelowHeadline(failure.diagnosis, t).map(asSentence) : [];
+  const complaint = isOnlyHint ? complaintBelowHeadline(failure.diagnosis).map(asSentence) : [];
   const tests = testsOf(bugs.filter((each) => each.reach !== "harsh" || reach === "harsh"));
   return {
     key,
@@ -89,36 +88,34 @@ export function formatBug(item: FoundItem, listed: readonly LabBug[], t: Transla
     reach,
     brief: [fact, ...complaint, where, doubt, finder].filter((text) => text !== "").join(" "),
     violation:
-      violation === undefined
-        ? null
-        : formatCounterexample(violation, failure.diagnosis, t, reasons),
+      violation === undefined ? null : formatCounterexample(violation, failure.diagnosis, reasons),
     isMarked: isCauseInCounterexample(violation, cause),
-    fact: fact && bugFact(bug, t),
+    fact: fact && bugFact(bug),
     location,
     reasons,
     doubt,
-    lastEvents: formatLastEvents(bug, t),
+    lastEvents: formatLastEvents(bug),
     remarks: [
       ...complaint,
-      ...earlierTexts(bug, listed, t),
-      ...otherFailureTexts(item, t),
-      ...riskTexts(item, t),
+      ...earlierTexts(bug, listed),
+      ...otherFailureTexts(item),
+      ...riskTexts(item),
     ],
-    foundBy: `${finder} ${oftenText(bug.kind === "short" ? { ...bug, tests } : bug, t)}`,
+    foundBy: `${finder} ${oftenText(bug.kind === "short" ? { ...bug, tests } : bug)}`,
     tests,
     seed: failure.seed,
-    ...formatServiceDiagnosis(bug, t),
+    ...formatServiceDiagnosis(bug),
   };
 }
 
 /** The other end of a write in a small function, or the line that the location has never led to. */
-function supportingTexts({ cause }: LabBug, t: Translate): readonly string[] {
+function supportingTexts({ cause }: LabBug): readonly string[] {
   const { related = [], did } = cause?.places[0] ?? {};
   const line = related.find(
     ({ role }) =>
       role === "write" || role === "unreached" || (role === "caller" && did?.kind === "wrote"),
   );
-  return line === undefined ? [] : [`${formatSupportingLine(line, t)}: ${line.code}`];
+  return line === undefined ? [] : [`${formatSupportingLine(line)}: ${line.code}`];
 }
 
 const reaches = ["fails", "hidden", "harsh"] as const;
@@ -130,13 +127,12 @@ const reaches = ["fails", "hidden", "harsh"] as const;
 function briefLocationText(
   { role, label, text, file, line }: FormattedLocation,
   { cause }: LabBug,
-  t: Translate,
 ): string {
   if (role !== "mistake") return `${label} ${text}.`;
   const write = cause?.places[0]?.related?.find((each) => each.role === "write");
   return write === undefined
-    ? t("At {0}.", `${file}:${line}`)
-    : t("At {0}, which leads to {1}.", `${file}:${line}`, `${write.file}:${write.line}`);
+    ? `At ${file}:${line}.`
+    : `At ${file}:${line}, which leads to ${write.file}:${write.line}.`;
 }
 
 function testsOf(bugs: readonly LabBug[]): readonly string[] {
@@ -144,71 +140,64 @@ function testsOf(bugs: readonly LabBug[]): readonly string[] {
 }
 
 /** Says what is wrong. It names a function only if that was seen to make the mistake, to fail, or to reply. */
-export function bugHeading(bug: BugExample, t: Translate): string {
-  const title = bugTitle(bug, t);
+export function bugHeading(bug: BugExample): string {
+  const title = bugTitle(bug);
   const cause = causeOfBug(bug);
   const location = cause?.places[0];
   if (cause === null || !location?.function) return title;
   const role = locationRoleOf(cause, location);
-  if (role === "mistake") return t("Mistake in {0}: {1}", location.function, title);
-  if (role === "failure") return t("Failure in {0}: {1}", location.function, title);
+  if (role === "mistake") return `Mistake in ${location.function}: ${title}`;
+  if (role === "failure") return `Failure in ${location.function}: ${title}`;
   const hasRepliedWrongly = !cause.isHint && location.did?.kind === "returned";
-  return hasRepliedWrongly ? t("Seen in {0}: {1}", location.function, title) : title;
+  return hasRepliedWrongly ? `Seen in ${location.function}: ${title}` : title;
 }
 
-function bugTitle(bug: BugExample, t: Translate): string {
+function bugTitle(bug: BugExample): string {
   const violation = violationOfBug(bug);
-  return violation === undefined ? asSentence(bugFact(bug, t)) : violationTitle(violation, t);
+  return violation === undefined ? asSentence(bugFact(bug)) : violationTitle(violation);
 }
 
 /** What the rules have seen, or else how the run has failed. */
-export function bugFact(bug: BugExample, t: Translate): string {
-  const [fact = ""] = textsOf(bug, t);
+export function bugFact(bug: BugExample): string {
+  const [fact = ""] = textsOf(bug);
   const violation = violationOfBug(bug);
   if (violation === undefined) return fact;
-  return hasObservedFact(causeOfBug(bug))
-    ? t("In this run, {0}", fact)
-    : violationTitle(violation, t);
+  return hasObservedFact(causeOfBug(bug)) ? `In this run, ${fact}` : violationTitle(violation);
 }
 
-function textsOf(
-  { failure: { diagnosis }, isEarlier }: BugExample,
-  t: Translate,
-): readonly string[] {
+function textsOf({ failure: { diagnosis }, isEarlier }: BugExample): readonly string[] {
   return isEarlier && diagnosis.earlier !== undefined
-    ? causeTexts({ ...diagnosis.earlier, repeats: 0 }, t)
-    : diagnosisTexts(
-        { ...diagnosis, cause: diagnosis.cause && { ...diagnosis.cause, repeats: 0 } },
-        t,
-      );
+    ? causeTexts({ ...diagnosis.earlier, repeats: 0 })
+    : diagnosisTexts({
+        ...diagnosis,
+        cause: diagnosis.cause && { ...diagnosis.cause, repeats: 0 },
+      });
 }
 
-function doubtText(bug: LabBug, t: Translate): string {
+function doubtText(bug: LabBug): string {
   if (bug.kind === "short" && bug.failure.stage === "seen" && bug.cause === null)
-    return t("This run is not shortened or diagnosed yet.");
-  if (!hasObservedFact(bug.cause)) return t("The cause is not known.");
-  return bug.cause?.isHint === true ? t("The cause is not certain.") : "";
+    return "This run is not shortened or diagnosed yet.";
+  if (!hasObservedFact(bug.cause)) return "The cause is not known.";
+  return bug.cause?.isHint === true ? "The cause is not certain." : "";
 }
 
 /** Enough for the last state of five nodes, of the command, and of the leader's variables. */
 const maxLastEvents = 7;
 
 /** If no rule explains a failed test, how it has ended is all that the student can start from. */
-function formatLastEvents(
-  { kind, isEarlier, failure: { diagnosis } }: LabBug,
-  t: Translate,
-): FormattedBug["lastEvents"] {
+function formatLastEvents({
+  kind,
+  isEarlier,
+  failure: { diagnosis },
+}: LabBug): FormattedBug["lastEvents"] {
   const { lastEvents, service } = diagnosis;
   if (kind !== "course" || isEarlier || lastEvents.length === 0 || service !== undefined)
     return null;
-  return {
-    heading: t("The last events:"),
-    events: lastEvents.slice(-maxLastEvents).map(asSentence),
-  };
+  return { heading: "The last events:", events: lastEvents.slice(-maxLastEvents).map(asSentence) };
 }
 
 /** Another mistake or a hint that came first in the same run, unless the list has it already. */
-function earlierTexts({ kind, failure }: LabBug, listed: readonly LabBug[], t: Translate) {
+function earlierTexts({ kind, failure }: LabBug, listed: readonly LabBug[]) {
   const { earlier } = failure.diagnosis;
   // In a test of the course, a certain earlier mistake is always a bug of its own.
   if (earlier === undefined || (kind === "course" && !earlier.isHint)) return [];
@@ -218,27 +207,27 @@ function earlierTexts({ kind, failure }: LabBug, listed: readonly LabBug[], t: T
       isSameCause(cause, earlier) || (mistake !== undefined && mistake === mistakeKeyOf(cause)),
   );
   if (isListed || isCauseInCounterexample(failure.diagnosis.harm, earlier)) return [];
-  const [fact = ""] = causeTexts(earlier, t);
+  const [fact = ""] = causeTexts(earlier);
   const locations = earlier.places
     .slice(0, 1)
-    .map((location) => `(${formatSourceLocation(location, t)})`);
-  return [[earlierCauseLabel(earlier, t), fact, ...locations].join(" ")];
+    .map((location) => `(${formatSourceLocation(location)})`);
+  return [[earlierCauseLabel(earlier), fact, ...locations].join(" ")];
 }
 
 /** One line may be wrong for two reasons, so the item names each failure that it stands for. */
-function otherFailureTexts({ bug, bugs }: FoundItem, t: Translate): readonly string[] {
+function otherFailureTexts({ bug, bugs }: FoundItem): readonly string[] {
   const reason = bug.cause?.parts?.cause;
   const others = bugs.filter((each) => {
     const hasSameReason = reason !== undefined && each.cause?.parts?.cause === reason;
     return each !== bug && (violationOfBug(each) !== undefined || !hasSameReason);
   });
-  const titles = new Set(others.map((each) => bugTitle(each, t)));
-  titles.delete(bugTitle(bug, t));
-  return [...titles].map((title) => t("The same code in another run: {0}", title));
+  const titles = new Set(others.map((each) => bugTitle(each)));
+  titles.delete(bugTitle(bug));
+  return [...titles].map((title) => `The same code in another run: ${title}`);
 }
 
 /** What a broken rule can lead to, if no run has shown that. */
-function riskTexts({ bug: { cause }, bugs }: FoundItem, t: Translate): readonly string[] {
+function riskTexts({ bug: { cause }, bugs }: FoundItem): readonly string[] {
   const hasCausedFailure = bugs.some(
     (bug) =>
       bug.reach === "fails" ||
@@ -248,21 +237,21 @@ function riskTexts({ bug: { cause }, bugs }: FoundItem, t: Translate): readonly 
   const rule = cause === null || hasCausedFailure ? null : ruleOfExported(cause);
   return rule === null
     ? []
-    : [t("No failure was traced to it. Why the rule matters: {0}", book[rule].otherwise)];
+    : [`No failure was traced to it. Why the rule matters: ${book[rule].otherwise}`];
 }
 
-function finderText(bugs: readonly LabBug[], reach: LabBug["reach"], t: Translate): string {
+function finderText(bugs: readonly LabBug[], reach: LabBug["reach"]): string {
   const isOfShortTests = bugs.some(({ kind }) => kind === "short");
-  if (isOfShortTests && reach !== "fails") return t("Found by the short tests.");
+  if (isOfShortTests && reach !== "fails") return "Found by the short tests.";
   const tests = testsOf(bugs.filter((each) => each.reach === reach));
   const parts = [...new Set(tests.map(labPartOfTest))].filter((part) => part !== "");
   switch (reach) {
     case "fails":
-      return parts.length === 0 ? t("Fails a test.") : t("Fails {0}.", joinWithAnd(parts, t));
+      return parts.length === 0 ? "Fails a test." : `Fails ${joinWithAnd(parts)}.`;
     case "hidden":
-      return t("Breaks a rule, which the tester does not notice.");
+      return "Breaks a rule, which the tester does not notice.";
     case "harsh":
-      return t("Appears only under harsh faults, which the course does not grade.");
+      return "Appears only under harsh faults, which the course does not grade.";
     default:
       return unreachable(reach);
   }
@@ -270,25 +259,19 @@ function finderText(bugs: readonly LabBug[], reach: LabBug["reach"], t: Translat
 
 const maxNamed = 3;
 
-function oftenText(bug: LabBug, t: Translate): string {
+function oftenText(bug: LabBug): string {
   const { shown, runs, failure } = bug;
   const tests = bug.tests.filter((test) => test !== shortTestName);
   const names =
     tests.length > maxNamed
-      ? [...tests.slice(0, maxNamed - 1), t("{0} more tests", tests.length - maxNamed + 1)]
+      ? [...tests.slice(0, maxNamed - 1), `${tests.length - maxNamed + 1} more tests`]
       : tests;
   if (bug.kind === "short") {
     return tests.length === 0
-      ? t("In {0} of {1} short runs. Seed: {2}", shown, runs, bug.failure.seed)
-      : t(
-          "In {0} of {1} short runs, and in {2}. Seed: {3}",
-          shown,
-          runs,
-          joinWithAnd(names, t),
-          bug.failure.seed,
-        );
+      ? `In ${shown} of ${runs} short runs. Seed: ${bug.failure.seed}`
+      : `In ${shown} of ${runs} short runs, and in ${joinWithAnd(names)}. Seed: ${bug.failure.seed}`;
   }
-  const often = t("In {0} of {1} runs of {2}.", shown, runs, joinWithAnd(names, t));
-  if (failure.seed === null) return `${often} ${t("It has appeared only in real time.")}`;
-  return `${often} ${t("Shortest seed: {0} ({1}\u00A0s).", failure.seed, failure.seconds.toFixed(1))}`;
+  const often = `In ${shown} of ${runs} runs of ${joinWithAnd(names)}.`;
+  if (failure.seed === null) return `${often} It has appeared only in real time.`;
+  return `${often} Shortest seed: ${failure.seed} (${failure.seconds.toFixed(1)}\u00A0s).`;
 }

@@ -1,5 +1,5 @@
 import { unreachable } from "../../../raft/index.ts";
-import { joinWithAnd, type Translate } from "../../../views/wording/index.ts";
+import { joinWithAnd } from "../../../views/wording/index.ts";
 import type { FixVerdict, LabCheckResult, ResultItem } from "../lab-check/index.ts";
 import { bugHeading, formatBug, type FormattedBug } from "./format-bugs.ts";
 
@@ -18,31 +18,28 @@ export interface FormattedResultItem {
 /** `new` has no verdict. Fixed failures are forgotten after a check, so its text must not claim a first appearance. */
 type VerdictKind = FixVerdict["kind"] | "new";
 
-export function formatResultItems(
-  { items, bugs }: LabCheckResult,
-  t: Translate,
-): readonly FormattedResultItem[] {
+export function formatResultItems({ items, bugs }: LabCheckResult): readonly FormattedResultItem[] {
   const isAfterEdit = bugs.some(({ isNew }) => isNew !== null);
-  const ofNew = isAfterEdit ? ({ kind: "new", text: labelOf("new", t) } as const) : null;
+  const ofNew = isAfterEdit ? ({ kind: "new", text: labelOf("new") } as const) : null;
   return items.map((item) => {
-    const heading = bugHeading(item.bug, t);
+    const heading = bugHeading(item.bug);
     if (item.kind === "found") {
       const verdict = item.verdict && {
         kind: item.verdict.kind,
         text:
           item.verdict.kind === "unsure"
-            ? t("A similar failure was seen before your edit.")
-            : verdictText(item.verdict, t),
+            ? "A similar failure was seen before your edit."
+            : verdictText(item.verdict),
       };
-      return { heading, verdict: verdict ?? ofNew, folded: [], bug: formatBug(item, bugs, t) };
+      return { heading, verdict: verdict ?? ofNew, folded: [], bug: formatBug(item, bugs) };
     }
     const rest = item.isPartlyDecided
-      ? [t("Another failure at this line has had too few runs to say.")]
+      ? ["Another failure at this line has had too few runs to say."]
       : [];
-    const text = [pastVerdictText(item, t), ...rest].join(" ");
+    const text = [pastVerdictText(item), ...rest].join(" ");
     return {
-      heading: item.verdict.kind === "stillFails" ? heading : t("(Before your edit) {0}", heading),
-      folded: item.folded.map((each) => t("Likewise: {0}", bugHeading(each, t))),
+      heading: item.verdict.kind === "stillFails" ? heading : `(Before your edit) ${heading}`,
+      folded: item.folded.map((each) => `Likewise: ${bugHeading(each)}`),
       verdict: { kind: shownKindOf(item), text },
       bug: null,
     };
@@ -55,89 +52,71 @@ function shownKindOf(item: ResultItem | undefined): VerdictKind {
   return isGone ? "noLongerFails" : (item?.verdict?.kind ?? "new");
 }
 
-function pastVerdictText(
-  { verdict, successor }: Extract<ResultItem, { kind: "past" }>,
-  t: Translate,
-): string {
+function pastVerdictText({ verdict, successor }: Extract<ResultItem, { kind: "past" }>): string {
   const { sequel, before } = verdict;
-  if (sequel === undefined) return verdictText(verdict, t);
+  if (sequel === undefined) return verdictText(verdict);
   const ofOld = {
-    gone: t(
-      "This failure is gone: {0} runs got past that point; before, it failed in {1} of {2}.",
-      sequel.runs,
-      before.failed,
-      before.runs,
-    ),
-    unreached: t("The runs no longer reach that point, so they do not show whether it is fixed."),
-    alike: labelOf("failsInAnotherWay", t),
-    open: labelOf("failsInAnotherWay", t),
+    gone: `This failure is gone: ${sequel.runs} runs got past that point; before, it failed in ${before.failed} of ${before.runs}.`,
+    unreached: "The runs no longer reach that point, so they do not show whether it is fixed.",
+    alike: labelOf("failsInAnotherWay"),
+    open: labelOf("failsInAnotherWay"),
   }[sequel.kind];
-  if (successor !== -1) return `${ofOld} ${t("Runs now fail with item {0}.", successor + 1)}`;
+  if (successor !== -1) return `${ofOld} Runs now fail with item ${successor + 1}.`;
   const hasStalled = sequel.kind !== "open" && sequel.diagnoses.length === 0;
-  return hasStalled ? `${ofOld} ${t("Your nodes now make no progress in most runs.")}` : ofOld;
+  return hasStalled ? `${ofOld} Your nodes now make no progress in most runs.` : ofOld;
 }
 
-function verdictText({ kind, passed, before: { failed, runs } }: FixVerdict, t: Translate): string {
+function verdictText({ kind, passed, before: { failed, runs } }: FixVerdict): string {
   if (kind === "noLongerFails")
-    return t("No longer fails in {0} runs; before, it failed in {1} of {2}.", passed, failed, runs);
-  if (kind !== "unsure") return labelOf(kind, t);
-  if (passed === 0) return t("Not replayed yet.");
-  return t(
-    "Too few runs to say: {0} without this failure; before, it failed in {1} of {2}.",
-    passed,
-    failed,
-    runs,
-  );
+    return `No longer fails in ${passed} runs; before, it failed in ${failed} of ${runs}.`;
+  if (kind !== "unsure") return labelOf(kind);
+  if (passed === 0) return "Not replayed yet.";
+  return `Too few runs to say: ${passed} without this failure; before, it failed in ${failed} of ${runs}.`;
 }
 
 /** The headline after a save, such as "Items 1 and 2 still fail. Item 3 no longer fails." */
-export function verdictsSentence(items: readonly ResultItem[], t: Translate): string {
+export function verdictsSentence(items: readonly ResultItem[]): string {
   const byKind = [...Map.groupBy([...items.keys()], (at) => shownKindOf(items[at]))];
   const onlyKind = byKind[0]?.[0] ?? "unsure";
-  if (byKind.length <= 1 && onlyKind !== "new") return labelOf(onlyKind, t);
-  return byKind.map(([kind, indexes]) => numberedLabelOf(kind, indexes, t)).join(" ");
+  if (byKind.length <= 1 && onlyKind !== "new") return labelOf(onlyKind);
+  return byKind.map(([kind, indexes]) => numberedLabelOf(kind, indexes)).join(" ");
 }
 
-function labelOf(kind: VerdictKind, t: Translate): string {
+function labelOf(kind: VerdictKind): string {
   switch (kind) {
     case "new":
-      return t("Fails now.");
+      return "Fails now.";
     case "stillFails":
-      return t("Still fails.");
+      return "Still fails.";
     case "noLongerFails":
-      return t("No longer fails.");
+      return "No longer fails.";
     case "failsInAnotherWay":
-      return t("Fails in another way.");
+      return "Fails in another way.";
     case "unsure":
-      return t("Not decided yet.");
+      return "Not decided yet.";
     default:
       return unreachable(kind);
   }
 }
 
-function numberedLabelOf(kind: VerdictKind, indexes: readonly number[], t: Translate): string {
+function numberedLabelOf(kind: VerdictKind, indexes: readonly number[]): string {
   const isOne = indexes.length === 1;
-  const numbers = joinWithAnd(
-    indexes.map((at) => String(at + 1)),
-    t,
-  );
+  const numbers = joinWithAnd(indexes.map((at) => String(at + 1)));
   switch (kind) {
     case "new":
-      return isOne ? t("Item {0} fails now.", numbers) : t("Items {0} fail now.", numbers);
+      return isOne ? `Item ${numbers} fails now.` : `Items ${numbers} fail now.`;
     case "stillFails":
-      return isOne ? t("Item {0} still fails.", numbers) : t("Items {0} still fail.", numbers);
+      return isOne ? `Item ${numbers} still fails.` : `Items ${numbers} still fail.`;
     case "noLongerFails":
-      return isOne
-        ? t("Item {0} no longer fails.", numbers)
-        : t("Items {0} no longer fail.", numbers);
+      return isOne ? `Item ${numbers} no longer fails.` : `Items ${numbers} no longer fail.`;
     case "failsInAnotherWay":
       return isOne
-        ? t("Item {0} fails in another way.", numbers)
-        : t("Items {0} fail in another way.", numbers);
+        ? `Item ${numbers} fails in another way.`
+        : `Items ${numbers} fail in another way.`;
     case "unsure":
       return isOne
-        ? t("Item {0} is not decided yet.", numbers)
-        : t("Items {0} are not decided yet.", numbers);
+        ? `Item ${numbers} is not decided yet.`
+        : `Items ${numbers} are not decided yet.`;
     default:
       return unreachable(kind);
   }

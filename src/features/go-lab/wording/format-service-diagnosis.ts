@@ -1,11 +1,7 @@
 import { unreachable } from "../../../raft/index.ts";
 import type { ServiceDiagnosis } from "../../../rules/index.ts";
 import { serviceDiagnosisOfBug, type BugExample } from "../lab-check/index.ts";
-import {
-  serviceFailureHeading,
-  symptomTexts,
-  type Translate,
-} from "../../../views/wording/index.ts";
+import { serviceFailureHeading, symptomTexts } from "../../../views/wording/index.ts";
 
 /** What the replay of a bug's run says in a lab on top of Raft. */
 export interface FormattedServiceDiagnosis {
@@ -19,31 +15,27 @@ export interface FormattedServiceDiagnosis {
   } | null;
 }
 
-export function formatServiceDiagnosis(bug: BugExample, t: Translate): FormattedServiceDiagnosis {
+export function formatServiceDiagnosis(bug: BugExample): FormattedServiceDiagnosis {
   const service = serviceDiagnosisOfBug(bug);
   if (service === undefined) return { whose: "", calls: null };
   const { diagnosis } = bug.failure;
-  const notes = [...symptomTexts(diagnosis, t), ...service.notes];
-  const calls = {
-    heading: serviceFailureHeading(diagnosis, t),
-    histories: service.requests,
-    notes,
-  };
-  return { whose: whoseText(service, t), calls };
+  const notes = [...symptomTexts(diagnosis), ...service.notes];
+  const calls = { heading: serviceFailureHeading(diagnosis), histories: service.requests, notes };
+  return { whose: whoseText(service), calls };
 }
 
-function whoseText({ raft }: ServiceDiagnosis, t: Translate): string {
+function whoseText({ raft }: ServiceDiagnosis): string {
   switch (raft) {
     case "held":
-      return t("No rule of Raft was broken in this run.");
+      return "No rule of Raft was broken in this run.";
     case "partlyJudged":
-      return t("No rule of Raft is known to be broken in this run.");
+      return "No rule of Raft is known to be broken in this run.";
     case "suspect":
-      return t("The bug may be in your Raft.");
+      return "The bug may be in your Raft.";
     case "broken":
-      return t("Look at your Raft first.");
+      return "Look at your Raft first.";
     case "brokenToo":
-      return t("Your Raft broke a rule, too, but this bug is in the service.");
+      return "Your Raft broke a rule, too, but this bug is in the service.";
     default:
       return unreachable(raft);
   }

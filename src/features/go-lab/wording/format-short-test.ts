@@ -1,5 +1,4 @@
 import type { LabPartResult, ShortTestResult } from "../lab-check/index.ts";
-import type { Translate } from "../../../views/wording/index.ts";
 
 /** The row of our own short test, below the parts of the course. */
 export interface FormattedShortTest {
@@ -9,65 +8,54 @@ export interface FormattedShortTest {
   readonly about: string;
 }
 
-export function formatShortTest(short: ShortTestResult, t: Translate): FormattedShortTest {
+export function formatShortTest(short: ShortTestResult): FormattedShortTest {
   const { misfit, runs, failed, broken } = short;
   const isWrong = failed + broken > 0;
   return {
-    name: t("Short tests"),
+    name: "Short tests",
     state: misfit !== "" || runs === 0 ? "notTried" : isWrong ? "breaksRule" : "holds",
-    text: rowTexts(short, t).join("; "),
-    about: t(
+    text: rowTexts(short).join("; "),
+    about:
       "Raft Lab's own tests have few commands, and faults at the worst moments. The course does not grade them.",
-    ),
   };
 }
 
-function rowTexts(short: ShortTestResult, t: Translate): readonly string[] {
+function rowTexts(short: ShortTestResult): readonly string[] {
   const { misfit, runs, judged, failed, broken, scope } = short;
-  if (misfit !== "") return [t("cannot run")];
+  if (misfit !== "") return ["cannot run"];
   if (runs === 0)
-    return [
-      scope.mayRun ? t("no result yet") : t("wait until your nodes elect a leader and agree"),
-    ];
-  const leftOut = scope.hasCrashes ? t("without snapshots") : t("without crashes or snapshots");
+    return [scope.mayRun ? "no result yet" : "wait until your nodes elect a leader and agree"];
+  const leftOut = scope.hasCrashes ? "without snapshots" : "without crashes or snapshots";
   return [
-    failed > 0 ? t("{0} of {1} runs failed", failed, runs) : t("no failure in {0} runs", runs),
+    failed > 0 ? `${failed} of ${runs} runs failed` : `no failure in ${runs} runs`,
     ...(broken > 0
-      ? [t("a broken rule in {0} of {1} that were checked against the rules", broken, judged)]
+      ? [`a broken rule in ${broken} of ${judged} that were checked against the rules`]
       : []),
     ...(scope.hasSnapshots
       ? []
-      : [scope.isHindered ? t("since a part of the lab fails, {0}", leftOut) : leftOut]),
+      : [scope.isHindered ? `since a part of the lab fails, ${leftOut}` : leftOut]),
   ];
 }
 
 /** What the short tests could not do, and their hint. */
-export function shortTestWarnings(
-  { misfit, runs, stalls, stalledSeed, inconclusive }: ShortTestResult,
-  t: Translate,
-): readonly string[] {
+export function shortTestWarnings({
+  misfit,
+  runs,
+  stalls,
+  stalledSeed,
+  inconclusive,
+}: ShortTestResult): readonly string[] {
   if (misfit !== "")
-    return [
-      t("Raft Lab's short tests cannot run, so they say nothing about your Raft: {0}.", misfit),
-    ];
+    return [`Raft Lab's short tests cannot run, so they say nothing about your Raft: ${misfit}.`];
   const warnings: string[] = [];
   if (stalledSeed !== null) {
     warnings.push(
-      t(
-        "A hint: in {0} of {1} short runs, not all nodes had applied a new command long after the last fault. One such seed is {2}.",
-        stalls,
-        runs,
-        stalledSeed,
-      ),
+      `A hint: in ${stalls} of ${runs} short runs, not all nodes had applied a new command long after the last fault. One such seed is ${stalledSeed}.`,
     );
   }
   if (inconclusive !== null) {
     warnings.push(
-      t(
-        "Some short runs have no result, such as seed {0}: {1}.",
-        inconclusive.seed,
-        inconclusive.why,
-      ),
+      `Some short runs have no result, such as seed ${inconclusive.seed}: ${inconclusive.why}.`,
     );
   }
   return warnings;

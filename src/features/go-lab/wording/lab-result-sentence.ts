@@ -1,15 +1,15 @@
 import { unreachable } from "../../../raft/index.ts";
 import type { LabCheckResult, LabPartResult } from "../lab-check/index.ts";
-import { joinWithAnd, type Translate } from "../../../views/wording/index.ts";
+import { joinWithAnd } from "../../../views/wording/index.ts";
 import { verdictsSentence } from "./format-result-items.ts";
 
 type Verdict = LabPartResult["state"] | "failsSometimes" | "undecided";
 
 /** Such as "A bug was found. 3A and 3B pass. 3C fails. 3D is not written yet." */
-export function labResultSentence(result: LabCheckResult, t: Translate): string {
+export function labResultSentence(result: LabCheckResult): string {
   const { parts, short, bugs, unread } = result;
-  if (result.isReplayOnly) return verdictsSentence(result.items, t);
-  if (parts.length === 0 && short === null) return t("The lab has no tests.");
+  if (result.isReplayOnly) return verdictsSentence(result.items);
+  if (parts.length === 0 && short === null) return "The lab has no tests.";
   const byVerdict = (some: readonly LabPartResult[]) =>
     Map.groupBy(some, (part) => verdictOn(part, unread));
   const verdicts = byVerdict(parts);
@@ -22,34 +22,30 @@ export function labResultSentence(result: LabCheckResult, t: Translate): string 
   const ofParts = [...named, ...rest].map(([verdict, same]) => {
     // "The lab is not checked yet" would contradict a bug that the check has found.
     if (verdict === "notTried" && bugs.length > 0 && parts.length === 1 && named.size === 0)
-      return t("Some of the course's tests have no result yet.");
-    const names = joinWithAnd(
-      same.map((part) => partName(part, parts, t)),
-      t,
-    );
-    return same.length === 1 ? ofOnePart(verdict, names, t) : ofSeveralParts(verdict, names, t);
+      return "Some of the course's tests have no result yet.";
+    const names = joinWithAnd(same.map((part) => partName(part, parts)));
+    return same.length === 1 ? ofOnePart(verdict, names) : ofSeveralParts(verdict, names);
   });
-  if (bugs.length > 0) return [t("A bug was found."), ...ofParts].join(" ");
+  if (bugs.length > 0) return ["A bug was found.", ...ofParts].join(" ");
   if (unread.length > 0)
-    return [t("A run has failed, and is not diagnosed yet."), ...ofParts].join(" ");
+    return ["A run has failed, and is not diagnosed yet.", ...ofParts].join(" ");
   if (parts.length === 0)
-    return short?.runs ? t("The short tests found no bug.") : t("The short tests have no result.");
+    return short?.runs ? "The short tests found no bug." : "The short tests have no result.";
   const isClear = verdicts.has("holds") && !verdicts.has("undecided");
-  return [...ofParts, ...(isClear ? [t("No bug was found.")] : [])].join(" ");
+  return [...ofParts, ...(isClear ? ["No bug was found."] : [])].join(" ");
 }
 
 export function partName(
   { name, unwritten }: LabPartResult,
   all: readonly LabPartResult[],
-  t: Translate,
 ): string {
   if (name !== "") return name;
-  if (all.length === 1) return t("The lab");
+  if (all.length === 1) return "The lab";
   const isOnlyUnnamed = all.filter((each) => each.name === "").length === 1;
-  if (unwritten === null || isOnlyUnnamed) return t("The rest");
+  if (unwritten === null || isOnlyUnnamed) return "The rest";
   return unwritten.function === ""
-    ? t("The part that needs snapshots")
-    : t("The part that needs {0}", unwritten.function);
+    ? "The part that needs snapshots"
+    : `The part that needs ${unwritten.function}`;
 }
 
 function verdictOn({ state, tests }: LabPartResult, unread: LabCheckResult["unread"]): Verdict {
@@ -64,47 +60,47 @@ function verdictOn({ state, tests }: LabPartResult, unread: LabCheckResult["unre
   return state === "fails" && !failsMostly ? "failsSometimes" : state;
 }
 
-function ofOnePart(verdict: Verdict, name: string, t: Translate): string {
+function ofOnePart(verdict: Verdict, name: string): string {
   switch (verdict) {
     case "holds":
-      return t("{0} passes.", name);
+      return `${name} passes.`;
     case "fails":
-      return t("{0} fails.", name);
+      return `${name} fails.`;
     case "failsSometimes":
-      return t("{0} fails sometimes.", name);
+      return `${name} fails sometimes.`;
     case "breaksRule":
-      return t("{0} breaks a rule.", name);
+      return `${name} breaks a rule.`;
     case "undecided":
-      return t("{0} is not decided yet.", name);
+      return `${name} is not decided yet.`;
     case "unwritten":
-      return t("{0} is not written yet.", name);
+      return `${name} is not written yet.`;
     case "waits":
-      return t("{0} needs an earlier part first.", name);
+      return `${name} needs an earlier part first.`;
     case "notTried":
-      return t("{0} is not checked yet.", name);
+      return `${name} is not checked yet.`;
     default:
       return unreachable(verdict);
   }
 }
 
-function ofSeveralParts(verdict: Verdict, names: string, t: Translate): string {
+function ofSeveralParts(verdict: Verdict, names: string): string {
   switch (verdict) {
     case "holds":
-      return t("{0} pass.", names);
+      return `${names} pass.`;
     case "fails":
-      return t("{0} fail.", names);
+      return `${names} fail.`;
     case "failsSometimes":
-      return t("{0} fail sometimes.", names);
+      return `${names} fail sometimes.`;
     case "breaksRule":
-      return t("{0} break a rule.", names);
+      return `${names} break a rule.`;
     case "undecided":
-      return t("{0} are not decided yet.", names);
+      return `${names} are not decided yet.`;
     case "unwritten":
-      return t("{0} are not written yet.", names);
+      return `${names} are not written yet.`;
     case "waits":
-      return t("{0} need an earlier part first.", names);
+      return `${names} need an earlier part first.`;
     case "notTried":
-      return t("{0} are not checked yet.", names);
+      return `${names} are not checked yet.`;
     default:
       return unreachable(verdict);
   }

@@ -13,7 +13,6 @@ import {
   reasonsTexts,
   repeatCountText,
 } from "../../../views/wording/index.ts";
-import { inEnglish } from "../../../views/wording/sentences/index.ts";
 
 // Findings and causes, as `raft-lab record` and `raft-lab run` print them.
 
@@ -50,7 +49,7 @@ export function markedCauseLines(cause: Cause, test: string): readonly string[] 
       .flatMap((location) => locationLines(location))
       .slice(1)
       .map((line) => findingDetail(line.trimStart())),
-    ...reasonsTexts(cause, inEnglish).map(findingDetail),
+    ...reasonsTexts(cause).map(findingDetail),
     findingDetail(notesText({ ...cause, test, repeats: 0 })),
   ];
 }
@@ -59,7 +58,7 @@ export function markedCauseLines(cause: Cause, test: string): readonly string[] 
 export function causeLines(
   cause: Cause,
   test: string,
-  [first = "", ...reasons] = causeTexts(cause, inEnglish),
+  [first = "", ...reasons] = causeTexts(cause),
 ): readonly string[] {
   return [
     cause.isHint ? findingDetail(first) : `error  ${oneLine(first)}`,
@@ -85,14 +84,14 @@ function notesText({ section, method, test, seconds, repeats }: ListedFinding): 
   const notes = [
     ...(about.length === 0 ? [] : [about.join(", ")]),
     `${test} at ${seconds.toFixed(2)} s`.trimStart(),
-    ...(repeats === 0 ? [] : [repeatCountText(repeats, inEnglish)]),
+    ...(repeats === 0 ? [] : [repeatCountText(repeats)]),
   ];
   return `(${oneLine(notes.join("; "))})`;
 }
 
 function locationLines(location: SourceLocation): readonly string[] {
   const related = (location.related ?? []).map((each) => {
-    return `  ${findingDetail(`${formatSupportingLine(each, inEnglish)}: ${each.code.replaceAll("\t", " ")}`)}`;
+    return `  ${findingDetail(`${formatSupportingLine(each)}: ${each.code.replaceAll("\t", " ")}`)}`;
   });
   return [findingDetail(locationWithCode(location)), ...related];
 }
@@ -100,8 +99,7 @@ function locationLines(location: SourceLocation): readonly string[] {
 function locationWithCode(location: SourceLocation): string {
   const isQuoted = location.code !== "" && location.precision !== "function";
   return (
-    formatSourceLocation(location, inEnglish) +
-    (isQuoted ? `: ${location.code.replaceAll("\t", " ")}` : "")
+    formatSourceLocation(location) + (isQuoted ? `: ${location.code.replaceAll("\t", " ")}` : "")
   );
 }
 

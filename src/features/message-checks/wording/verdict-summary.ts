@@ -1,5 +1,4 @@
 import type { Coverage } from "../observed/index.ts";
-import type { Translate } from "../../../views/wording/index.ts";
 
 /** The end of a report on somebody else's program. A result without errors means little without the rest. */
 export interface VerdictSummary {
@@ -29,21 +28,21 @@ export interface VerdictGap {
 const maxGaps = 4;
 
 /** The summary for a terminal. The lines may quote outside text. */
-export function verdictLines(summary: VerdictSummary, t: Translate): readonly string[] {
-  return [summary.result, ...exercisedLine(summary, t), ...coverageGapLines(summary, t)];
+export function verdictLines(summary: VerdictSummary): readonly string[] {
+  return [summary.result, ...exercisedLine(summary), ...coverageGapLines(summary)];
 }
 
 /** The gaps, and then the notes that say something else. */
-export function coverageGapLines(
-  { gaps, notes }: Pick<VerdictSummary, "gaps" | "notes">,
-  t: Translate,
-): readonly string[] {
+export function coverageGapLines({
+  gaps,
+  notes,
+}: Pick<VerdictSummary, "gaps" | "notes">): readonly string[] {
   const shown = gaps.slice(0, maxGaps);
   const more = gaps.slice(maxGaps).map(({ head }) => head);
   const limits = [
     ...shown.flatMap(({ head, text, example, advice, lines = [] }) => [
       text === undefined ? head : `${head} ${text}`,
-      ...(example === undefined ? [] : [`  ${t("For example: {0}", example)}`]),
+      ...(example === undefined ? [] : [`  For example: ${example}`]),
       ...(advice === undefined ? [] : [`  ${advice}`]),
       ...lines.map((line) => `    ${line}`),
     ]),
@@ -56,57 +55,52 @@ export function coverageGapLines(
 }
 
 /** The summary for a notification. It only says that there are gaps, and `where` says where to read them. */
-export function verdictBrief(summary: VerdictSummary, where: string, t: Translate): string {
+export function verdictBrief(summary: VerdictSummary, where: string): string {
   const rest = hasGaps(summary) ? [where] : [];
-  return [summary.result, ...exercisedLine(summary, t), ...rest].join(" ");
+  return [summary.result, ...exercisedLine(summary), ...rest].join(" ");
 }
 
 export function hasGaps({ gaps, notes }: VerdictSummary): boolean {
   return gaps.length > 0 || notes.length > 0;
 }
 
-function exercisedLine({ exercised }: VerdictSummary, t: Translate): readonly string[] {
-  return exercised.length === 0 ? [] : [t("Exercised: {0}.", exercised.join(", "))];
+function exercisedLine({ exercised }: VerdictSummary): readonly string[] {
+  return exercised.length === 0 ? [] : [`Exercised: ${exercised.join(", ")}.`];
 }
 
-export function findingCounts(errors: number, hints: number, t: Translate): string {
+export function findingCounts(errors: number, hints: number): string {
   return [
-    errors === 1 ? t("1 error") : t("{0} errors", errors),
-    hints === 1 ? t("1 hint") : t("{0} hints", hints),
+    errors === 1 ? "1 error" : `${errors} errors`,
+    hints === 1 ? "1 hint" : `${hints} hints`,
   ].join(", ");
 }
 
 /** What the nodes have done. Zeros are named, because the rules about them had nothing to check. */
-export function formatExercised({ exercised }: Coverage, t: Translate): readonly string[] {
+export function formatExercised({ exercised }: Coverage): readonly string[] {
   const { elections, commits, restarts, snapshots } = exercised;
   return [
-    [t("no election"), t("1 election")][elections] ?? t("{0} elections", elections),
-    [t("no commit"), t("1 commit")][commits] ?? t("{0} commits", commits),
-    [t("no restart"), t("1 restart")][restarts] ?? t("{0} restarts", restarts),
-    [t("no snapshot"), t("1 snapshot")][snapshots] ?? t("{0} snapshots", snapshots),
+    ["no election", "1 election"][elections] ?? `${elections} elections`,
+    ["no commit", "1 commit"][commits] ?? `${commits} commits`,
+    ["no restart", "1 restart"][restarts] ?? `${restarts} restarts`,
+    ["no snapshot", "1 snapshot"][snapshots] ?? `${snapshots} snapshots`,
   ];
 }
 
 /** The unread messages with one example, then the rules that could not be checked, then the guesses. */
-export function verdictGapsIn(
-  { unread, unjudged, guesses }: Coverage,
-  t: Translate,
-): readonly VerdictGap[] {
+export function verdictGapsIn({ unread, unjudged, guesses }: Coverage): readonly VerdictGap[] {
   const [mostCommon] = unread.toSorted((one, other) => other.count - one.count);
   const count = unread.reduce((sum, each) => sum + each.count, 0);
   const names = [...new Set(unread.map(({ name }) => name))].join(", ");
   const ofUnread = unjudged.filter(({ text }) => unread.some((each) => each.text === text));
   const rulesText = (rules: number) =>
-    rules === 1 ? t("Not checked: 1 rule.") : t("Not checked: {0} rules.", rules);
+    rules === 1 ? "Not checked: 1 rule." : `Not checked: ${rules} rules.`;
   const sinceRestartText = (rules: number) =>
     rules === 1
-      ? t("Not checked after the restart: 1 rule.")
-      : t("Not checked after the restart: {0} rules.", rules);
+      ? "Not checked after the restart: 1 rule."
+      : `Not checked after the restart: ${rules} rules.`;
   const hindered = ofUnread.flatMap(({ rules }) => rules).length;
   const head = [
-    count === 1
-      ? t("Not read: 1 message ({0}).", names)
-      : t("Not read: {0} messages ({1}).", count, names),
+    count === 1 ? `Not read: 1 message (${names}).` : `Not read: ${count} messages (${names}).`,
     ...(hindered === 0 ? [] : [rulesText(hindered)]),
   ].join(" ");
   return [
@@ -121,7 +115,7 @@ export function verdictGapsIn(
         advice,
       })),
     ...guesses.map(({ text, advice }) => ({
-      head: t("Not certain: some rules depend on a guess."),
+      head: "Not certain: some rules depend on a guess.",
       text,
       advice,
     })),

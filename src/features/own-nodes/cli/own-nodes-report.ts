@@ -13,7 +13,6 @@ import {
 } from "../../message-checks/index.ts";
 import { alignColumns, causeHeading, rowStatusText } from "../../../views/wording/index.ts";
 import { ownNodesSummary } from "../wording/index.ts";
-import { inEnglish } from "../../../views/wording/sentences/index.ts";
 
 /** A row that says "not tested" is an honest limit of the run that the user has asked for, so it is no doubt. */
 export function accountOfRun(ended: FinishedOwnNodesRun): CheckAccount {
@@ -36,7 +35,7 @@ function isRunUnchecked({ leaders }: FinishedOwnNodesRun): boolean {
 /** The text that follows the steps. It begins with what works. */
 export function ownNodesText(ended: FinishedOwnNodesRun, isVerbose = false): string {
   const { rows, result, notes, details } = summaryOf(ended);
-  const table = rows.map((row) => [row.title, rowStatusText(row, inEnglish), oneLine(row.text)]);
+  const table = rows.map((row) => [row.title, rowStatusText(row), oneLine(row.text)]);
   const pointer = details.length === 0 ? [] : ["Add --verbose to see what was not checked."];
   const parts = [
     alignColumns(table),
@@ -156,7 +155,7 @@ function findingParts({ run, findings }: FinishedOwnNodesRun): readonly (readonl
   // The result above has counted it as a hint.
   const head = cause.isHint ? `hint   ${first.trimStart()}` : first;
   return [
-    [causeHeading(diagnosis, inEnglish), head, ...lastLinesOf(cause), ...rest],
+    [causeHeading(diagnosis), head, ...lastLinesOf(cause), ...rest],
     others.length === 0 ? [] : ["Other findings:", ...others],
   ];
 }
@@ -164,7 +163,7 @@ function findingParts({ run, findings }: FinishedOwnNodesRun): readonly (readonl
 function summaryOf(ended: FinishedOwnNodesRun): OwnNodesSummary {
   const { setup, run } = ended;
   const hasLed = !isRunUnchecked(ended);
-  return ownNodesSummary({ ...ended, wire: setup.wire, members: run.members, hasLed }, inEnglish);
+  return ownNodesSummary({ ...ended, wire: setup.wire, members: run.members, hasLed });
 }
 
 function printable(lines: readonly string[]): readonly string[] {

@@ -1,4 +1,4 @@
-import { l10n, workspace, type Memento, type Uri } from "vscode";
+import { workspace, type Memento, type Uri } from "vscode";
 import { visible } from "../../../cluster/index.ts";
 import { commandLinesOf, setupName, type Setup } from "../index.ts";
 import { notifyWithButtons } from "../../../hosts/vscode/ui/notifications.ts";
@@ -18,14 +18,12 @@ export async function askConsentToRun(
   if (agreed === text) return "start";
   const name = workspace.asRelativePath(file);
   const question =
-    agreed === undefined
-      ? l10n.t("Start the nodes of {0}?", name)
-      : l10n.t("{0} has changed. Start its nodes?", name);
+    agreed === undefined ? `Start the nodes of ${name}?` : `${name} has changed. Start its nodes?`;
   const buttons = [
-    { label: l10n.t("Start"), answer: "start" },
-    { label: l10n.t("Edit {0}", setupName), answer: "edit" },
+    { label: "Start", answer: "start" },
+    { label: `Edit ${setupName}`, answer: "edit" },
   ] as const;
-  const detail = `${text}\n\n${l10n.t("These programs run with your permissions on this computer.")}`;
+  const detail = `${text}\n\nThese programs run with your permissions on this computer.`;
   const chosen = await notifyWithButtons("information", question, buttons, { modal: true, detail });
   if (chosen?.answer === "start") await memento.update(key, text);
   return chosen?.answer;
@@ -36,16 +34,14 @@ function launchText(setup: Setup): string {
   const { wire, nodes, project, folder, copy, files } = setup;
   const ids = nodes.flatMap(({ id }) => id ?? []);
   const lines = [
-    l10n.t("The nodes run:"),
+    "The nodes run:",
     ...commandLinesOf(setup),
     "",
-    copy ? l10n.t("Each in its own copy of {0}", project) : l10n.t("Project: {0}", project),
-    ...(folder === "." ? [] : [l10n.t("Working folder: {0}", folder)]),
-    l10n.t("Wire: {0}", wire),
-    ...(ids.length === 0 ? [] : [l10n.t("Ids: {0}", ids.join(", "))]),
-    ...Object.entries(files).map(([name, text]) =>
-      l10n.t("Each node gets the file {0}: {1}", name, text),
-    ),
+    copy ? `Each in its own copy of ${project}` : `Project: ${project}`,
+    ...(folder === "." ? [] : [`Working folder: ${folder}`]),
+    `Wire: ${wire}`,
+    ...(ids.length === 0 ? [] : [`Ids: ${ids.join(", ")}`]),
+    ...Object.entries(files).map(([name, text]) => `Each node gets the file ${name}: ${text}`),
   ];
   // A line break in a word could push the rest of a command out of sight.
   return lines.map(visible).join("\n");

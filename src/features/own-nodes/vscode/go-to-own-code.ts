@@ -1,4 +1,4 @@
-import { l10n, Range, Uri, ViewColumn, window, workspace } from "vscode";
+import { Range, Uri, ViewColumn, window, workspace } from "vscode";
 import { argumentFields } from "../../../commands/index.ts";
 import type { HandlerShown } from "../../../hosts/vscode/ui/api.ts";
 import { refuse, type Refused } from "../../../hosts/vscode/ui/notifications.ts";
@@ -12,14 +12,14 @@ export async function goToOwnCode(
 ): Promise<HandlerShown | Refused> {
   const { file, line } = argumentFields(raw);
   if (typeof file !== "string" || typeof line !== "number") {
-    return refuse(l10n.t("Click a place in a finding or in the diagnosis on the cluster panel."));
+    return refuse("Click a place in a finding or in the diagnosis on the cluster panel.");
   }
   const setup = lastSetupFile(extension);
   const isInside = !file.split(/[/\\]/).includes("..");
   const uri = isInside && setup !== undefined ? Uri.joinPath(setup, "..", file) : undefined;
   const found = uri && (await workspace.fs.stat(uri).then(undefined, () => undefined));
   if (uri === undefined || found === undefined) {
-    return refuse(l10n.t("{0} was not found in the project of your nodes.", file));
+    return refuse(`${file} was not found in the project of your nodes.`);
   }
   const at = Math.max(0, line - 1);
   const viewColumn = panel.hasFocus ? ViewColumn.Beside : ViewColumn.Active;

@@ -8,7 +8,6 @@ import { createThreadedSource } from "../../../run/node/index.ts";
 import type { OwnNodesResult, OwnNodesWarning, SeriesResult, SeriesStep } from "../index.ts";
 import type { ActionId } from "../../../trace/index.ts";
 import { ownNodesSummary } from "../wording/index.ts";
-import { t } from "../../../hosts/vscode/ui/translate.ts";
 import type {
   NodesFailure,
   OwnNodesMessage,
@@ -231,7 +230,7 @@ export class NodesInThread implements RunSource, HostedCluster {
     );
     const isReported = (text: string) => reported.some((each) => each.text === text);
     const warnings = (this.#description.warnings ?? []).filter(({ text }) => !isReported(text));
-    this.#describe({ summary: ownNodesSummary(nodes, t), warnings });
+    this.#describe({ summary: ownNodesSummary(nodes), warnings });
   }
 
   #warn({ text, lastLines }: Pick<OwnNodesWarning, "text" | "lastLines">): void {

@@ -1,4 +1,4 @@
-import { commands, env, l10n, Uri, workspace, type Memento } from "vscode";
+import { commands, env, Uri, workspace, type Memento } from "vscode";
 import { textOfUserFile } from "../../../cluster/index.ts";
 import { pathExists, writeAtomically } from "../../../platform/node/index.ts";
 import {
@@ -65,34 +65,26 @@ async function chosenPython(
   old: string,
   find: () => Promise<readonly RaftosPython[]>,
 ): Promise<string | undefined> {
-  const title = l10n.t("Choose a Python for raftos");
-  const found = await withProgressIfLong(l10n.t("Looking for a Python with raftos"), find);
+  const title = "Choose a Python for raftos";
+  const found = await withProgressIfLong("Looking for a Python with raftos", find);
   const pythons = found.map(({ program, version }) => {
-    return { label: l10n.t("Python {0} with raftos", version), description: program, program };
+    return { label: `Python ${version} with raftos`, description: program, program };
   });
-  const help = { label: l10n.t("Show how to get a Python for raftos"), program: undefined };
+  const help = { label: "Show how to get a Python for raftos", program: undefined };
   const builtIn = {
-    label: l10n.t("Use Raft Lab's own cluster"),
-    detail: l10n.t(
-      "It needs no Python and writes the same node files, but does not run your scripts.",
-    ),
+    label: "Use Raft Lab's own cluster",
+    detail: "It needs no Python and writes the same node files, but does not run your scripts.",
     program: undefined,
   };
   const other = {
-    label: l10n.t("Enter the path of a Python…"),
-    detail: l10n.t("It must be Python 3.9 or older, with raftos installed."),
+    label: "Enter the path of a Python…",
+    detail: "It must be Python 3.9 or older, with raftos installed.",
     program: undefined,
   };
   const chosen = await pickOne({
     title,
-    placeholder: l10n.t("raftos does not seem to start in {0}", old),
-    items: [
-      ...pythons,
-      help,
-      builtIn,
-      other,
-      { label: l10n.t("Try {0} anyway", old), program: old },
-    ],
+    placeholder: `raftos does not seem to start in ${old}`,
+    items: [...pythons, help, builtIn, other, { label: `Try ${old} anyway`, program: old }],
     active: undefined,
   });
   if (chosen === help) await showHelp();
@@ -100,7 +92,7 @@ async function chosenPython(
   if (chosen !== other) return chosen?.program;
   const typed = await askText({
     title,
-    prompt: l10n.t("The full path of the program. It is saved in {0}.", setupName),
+    prompt: `The full path of the program. It is saved in ${setupName}.`,
     placeholder: "/home/me/raftos-env/bin/python",
     value: "",
     validate: (text) => ({ isAcceptable: text.trim() !== "", message: undefined }),
@@ -112,13 +104,13 @@ async function chosenPython(
 async function showHelp(): Promise<void> {
   const command = "conda create -n raftos -c conda-forge python=3.7";
   const detail = [
-    l10n.t("1. Install Miniforge or another conda, and run: {0}", command),
-    l10n.t("If conda has no Python 3.7 for your computer, use 3.8."),
-    l10n.t("2. Run “conda activate raftos”, and install raftos as your course describes."),
-    l10n.t("3. Start your scripts here again. Raft Lab finds the new Python."),
+    `1. Install Miniforge or another conda, and run: ${command}`,
+    "If conda has no Python 3.7 for your computer, use 3.8.",
+    "2. Run “conda activate raftos”, and install raftos as your course describes.",
+    "3. Start your scripts here again. Raft Lab finds the new Python.",
   ].join("\n\n");
-  const buttons = [{ label: l10n.t("Copy the Command") }];
-  const text = l10n.t("raftos needs Python 3.9 or older.");
+  const buttons = [{ label: "Copy the Command" }];
+  const text = "raftos needs Python 3.9 or older.";
   const chosen = await notifyWithButtons("information", text, buttons, { modal: true, detail });
   if (chosen !== undefined) await env.clipboard.writeText(command);
 }

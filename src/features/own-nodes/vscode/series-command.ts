@@ -1,4 +1,3 @@
-import { l10n } from "vscode";
 import { returnToLive } from "../../../commands/index.ts";
 import { seriesStepText } from "../index.ts";
 import { causeHeading, diagnosisHeadline, rowStatusText } from "../../../views/wording/index.ts";
@@ -10,7 +9,6 @@ import {
   type Refused,
 } from "../../../hosts/vscode/ui/notifications.ts";
 import { withProgress } from "../../../hosts/vscode/ui/progress.ts";
-import { t } from "../../../hosts/vscode/ui/translate.ts";
 import type { WindowContext } from "../../../hosts/vscode/window/window-context.ts";
 import { drawSeed, NodesInThread } from "./nodes-in-thread.ts";
 
@@ -22,14 +20,14 @@ export async function runFaultSeries(
   const { running } = lab;
   const nodes = running?.cluster;
   if (running === undefined || !(nodes instanceof NodesInThread)) {
-    return refuse(l10n.t("This tests your own nodes. Start them first."), {
-      label: l10n.t("Start My Own Nodes…"),
+    return refuse("This tests your own nodes. Start them first.", {
+      label: "Start My Own Nodes…",
       command: "raftLab.startOwnNodes",
     });
   }
-  if (nodes.hasSeries) return refuse(l10n.t("The test with faults is already running."));
+  if (nodes.hasSeries) return refuse("The test with faults is already running.");
   returnToLive(panel);
-  const result = await withProgress(l10n.t("Testing with faults"), (signal, reportProgress) =>
+  const result = await withProgress("Testing with faults", (signal, reportProgress) =>
     nodes.runSeries(
       drawSeed(),
       (step) => reportProgress(seriesStepText(step, running.format.nameOf)),
@@ -37,8 +35,7 @@ export async function runFaultSeries(
     ),
   );
   if (result.ending === "cancelled") {
-    if (running.run.isGoingOn)
-      showDoneStatus(l10n.t("The test is cancelled. All links are healed."));
+    if (running.run.isGoingOn) showDoneStatus("The test is cancelled. All links are healed.");
     return undefined;
   }
   // Only the end of the run checks all that the clients were told, and finds the first cause.
@@ -50,13 +47,13 @@ export async function runFaultSeries(
   if (summary !== undefined && !isInSight) {
     const cause = diagnosis?.cause;
     const text = [
-      ...summary.rows.map((row) => `${row.title}: ${rowStatusText(row, t)}.`),
-      l10n.t("The panel shows why."),
-      ...(cause ? [causeHeading(diagnosis, t), diagnosisHeadline(diagnosis, t)] : []),
-      l10n.t("Your nodes are stopped."),
+      ...summary.rows.map((row) => `${row.title}: ${rowStatusText(row)}.`),
+      "The panel shows why.",
+      ...(cause ? [causeHeading(diagnosis), diagnosisHeadline(diagnosis)] : []),
+      "Your nodes are stopped.",
     ];
     const isQuiet = summary.rows.every(({ status }) => status === "yes");
-    const save = { label: l10n.t("Save Run…"), command: "raftLab.saveRun" } as const;
+    const save = { label: "Save Run…", command: "raftLab.saveRun" } as const;
     notify(isQuiet ? "information" : "warning", text.join(" "), [save]);
   }
   return { ending: result.ending, findings: findings.map(({ code }) => code) };

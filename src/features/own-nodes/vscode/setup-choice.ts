@@ -1,4 +1,4 @@
-import { FileType, l10n, Uri, window, workspace, type ExtensionContext } from "vscode";
+import { FileType, Uri, window, workspace, type ExtensionContext } from "vscode";
 import type { PickItem } from "../../../commands/index.ts";
 import { pathExists } from "../../../platform/node/index.ts";
 import { proposeSetup, setupName, type SetupProposal } from "../index.ts";
@@ -25,16 +25,16 @@ export async function pickSetupFile(isAgain: boolean, extension: ExtensionContex
   const last = lastSetupFile(extension);
   if (isAgain && last !== undefined) return last;
   const root = workspaceOnDisk();
-  if (root === undefined) return refuse(l10n.t("Open the folder with your program first."));
+  if (root === undefined) return refuse("Open the folder with your program first.");
   const defaultFile = Uri.joinPath(root, setupName);
   const files = await setupFiles(last);
   const hasDefault = files.some(({ path }) => path === defaultFile.path);
   if (hasDefault && files.length === 1) return defaultFile;
   const written = files.map((file): SetupOption => ({
-    label: l10n.t("Start {0}", workspace.asRelativePath(file)),
+    label: `Start ${workspace.asRelativePath(file)}`,
     choose: () => Promise.resolve(file),
   }));
-  const title = l10n.t("Looking for your node's program");
+  const title = "Looking for your node's program";
   const propose = () => proposeSetup(root.fsPath, () => findUsablePythons(extension.globalState));
   const proposal = hasDefault ? undefined : await withProgressIfLong(title, propose);
   // The search for a Python may take seconds, in which the student may have pressed the button twice.
@@ -43,8 +43,8 @@ export async function pickSetupFile(isAgain: boolean, extension: ExtensionContex
   if (isAgain && files.length === 0 && proposal?.wire === "raftos")
     return await newSetup(root, proposal);
   const option = await pickOne({
-    title: l10n.t("Start My Own Nodes"),
-    placeholder: l10n.t("Which nodes?"),
+    title: "Start My Own Nodes",
+    placeholder: "Which nodes?",
     items:
       proposal === undefined
         ? written
@@ -80,22 +80,20 @@ function newSetupOptions(
   const own: SetupOption = {
     ...(program === undefined
       ? {
-          label: l10n.t("Write {0} myself", setupName),
-          detail: l10n.t(
-            "Raft Lab could not tell how to start a node here, so you get a form to fill in.",
-          ),
+          label: `Write ${setupName} myself`,
+          detail: "Raft Lab could not tell how to start a node here, so you get a form to fill in.",
         }
       : {
-          label: l10n.t("Write {0} for {1}", setupName, program),
-          description: l10n.t("seems to use {0}", wire),
+          label: `Write ${setupName} for ${program}`,
+          description: `seems to use ${wire}`,
           detail: command,
         }),
     choose: () => newSetup(root, proposal),
   };
   const sample: SetupOption = {
-    label: l10n.t("Try the sample"),
-    description: l10n.t("Python, 3 nodes"),
-    detail: l10n.t("Copies a short Raft into a new folder here. You can read it, and break it."),
+    label: "Try the sample",
+    description: "Python, 3 nodes",
+    detail: "Copies a short Raft into a new folder here. You can read it, and break it.",
     choose: () => newSample(root, extension),
   };
   return program === undefined ? [sample, own] : [own, sample];
@@ -107,7 +105,7 @@ async function newSetup(root: Uri, { text, advice }: SetupProposal): PickResult 
   await writeNew(file.fsPath, text);
   await window.showTextDocument(file, { preview: false });
   if (advice.length === 0) return file;
-  const then = l10n.t("Then press the play button above the file.");
+  const then = "Then press the play button above the file.";
   notify("information", [...advice, then].join(" "), []);
   return undefined;
 }
@@ -116,9 +114,7 @@ async function newSample(root: Uri, extension: ExtensionContext): PickResult {
   const python = await pythonProgram();
   if (python === undefined) {
     return refuse(
-      l10n.t(
-        "The sample needs Python 3.8 or newer, and none was found. Install it from python.org, and restart VS Code.",
-      ),
+      "The sample needs Python 3.8 or newer, and none was found. Install it from python.org, and restart VS Code.",
     );
   }
   const from = extension.asAbsolutePath("media/sample");

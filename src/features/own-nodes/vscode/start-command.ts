@@ -1,13 +1,4 @@
-import {
-  commands,
-  l10n,
-  Range,
-  Uri,
-  ViewColumn,
-  window,
-  workspace,
-  type LogOutputChannel,
-} from "vscode";
+import { commands, Range, Uri, ViewColumn, window, workspace, type LogOutputChannel } from "vscode";
 import { argumentFields, refuseBusy, runningCluster } from "../../../commands/index.ts";
 import {
   loadSetup,
@@ -31,7 +22,6 @@ import { withProgressIfLong } from "../../../hosts/vscode/ui/progress.ts";
 import { threadFor } from "../../../hosts/vscode/ui/thread.ts";
 import { startAfterTrust } from "../../../hosts/vscode/ui/trust.ts";
 import { parseUriOrPath } from "../../../hosts/vscode/ui/parse-uri-or-path.ts";
-import { t } from "../../../hosts/vscode/ui/translate.ts";
 import { copyLastRunTo } from "../../../hosts/vscode/window/autosave-run.ts";
 import { lastRunFolder, rememberRunFolder } from "../../../hosts/vscode/window/last-run.ts";
 import {
@@ -51,7 +41,7 @@ type StartResult = Promise<OwnNodesStarted | Refused | undefined>;
 export async function startOwnNodes(raw: unknown, context: WindowContext): StartResult {
   if (!workspace.isTrusted) {
     return startAfterTrust(
-      l10n.t("Your nodes run code from this workspace. Trust the workspace to start them."),
+      "Your nodes run code from this workspace. Trust the workspace to start them.",
       () => commands.executeCommand("raftLab.startOwnNodes", raw),
     );
   }
@@ -64,7 +54,7 @@ export async function startOwnNodes(raw: unknown, context: WindowContext): Start
   // Trust is given to a workspace, and not to a file that somebody has opened beside it.
   const isInside = file.scheme === "file" && workspace.getWorkspaceFolder(file) !== undefined;
   if (!isInside || !file.path.endsWith(`/${setupName}`)) {
-    return refuse(l10n.t("Nodes are started from a {0} in a folder of this workspace.", setupName));
+    return refuse(`Nodes are started from a ${setupName} in a folder of this workspace.`);
   }
   // The student wants to run the code that they see.
   await workspace.saveAll(false);
@@ -75,9 +65,9 @@ export async function startOwnNodes(raw: unknown, context: WindowContext): Start
   const last = tasks.find((each) => each === lastSetupTask(context.extension));
   if (isAgain || tasks.length < 2) return await startFrom(file, last, context);
   const chosen = await pickOne({
-    title: l10n.t("Start My Own Nodes"),
-    placeholder: l10n.t("Which task? One report covers all the tasks that you have run."),
-    items: tasks.map((number) => ({ label: l10n.t("Task {0}", number), number })),
+    title: "Start My Own Nodes",
+    placeholder: "Which task? One report covers all the tasks that you have run.",
+    items: tasks.map((number) => ({ label: `Task ${number}`, number })),
     active: undefined,
   });
   return chosen && (await startFrom(file, chosen.number, context));
@@ -92,7 +82,7 @@ async function startFrom(
 ): StartResult {
   const loaded = await loadSetup(Uri.joinPath(file, "..").fsPath, { task });
   if (loaded === undefined) {
-    return refuse(l10n.t("{0} does not exist.", workspace.asRelativePath(file)));
+    return refuse(`${workspace.asRelativePath(file)} does not exist.`);
   }
   if (loaded.kind === "mistaken") {
     const { mistakes } = loaded;
@@ -125,10 +115,7 @@ async function start(setup: Setup, file: Uri, context: WindowContext): StartResu
   // Another cluster may have been started while the user was asked.
   if (lab.started.kind !== "idle") return refuseBusy(context);
   const task = { setup, name: runNameOf(setup), seed: drawSeed() };
-  const edit: NotificationButton = {
-    label: l10n.t("Open {0}", setupName),
-    command: "raftLab.openNodesFile",
-  };
+  const edit: NotificationButton = { label: `Open ${setupName}`, command: "raftLab.openNodesFile" };
   const listener = {
     onWarning: createWarningReporter(
       channel,
@@ -136,7 +123,7 @@ async function start(setup: Setup, file: Uri, context: WindowContext): StartResu
     ),
     onFolder: (folder: string) => {
       rememberRunFolder(extension, folder);
-      channel.info(l10n.t("What your nodes write is kept in {0}.", folder));
+      channel.info(`What your nodes write is kept in ${folder}.`);
     },
     onBreak: (text: string, lastLines: readonly string[]) => {
       channel.error([text, ...lastLines].join("\n"));
@@ -148,9 +135,9 @@ async function start(setup: Setup, file: Uri, context: WindowContext): StartResu
   const open = async (signal: AbortSignal) => {
     rememberRunFolder(extension, undefined);
     const thread = threadFor("ownNodes", extension);
-    return runningCluster(await NodesInThread.open(thread, task, listener, signal), null, t);
+    return runningCluster(await NodesInThread.open(thread, task, listener, signal), null);
   };
-  return await withProgressIfLong(l10n.t("Starting your nodes"), async (signal) => {
+  return await withProgressIfLong("Starting your nodes", async (signal) => {
     try {
       const { cluster } = await lab.start({ open, signal });
       return { members: cluster.members, file: file.fsPath };
@@ -176,7 +163,7 @@ export async function openNodesFile(
   { extension, panel }: WindowContext,
 ): Promise<Refused | undefined> {
   const file = lastSetupFile(extension);
-  if (file === undefined) return refuse(l10n.t("Your own nodes have not been started here yet."));
+  if (file === undefined) return refuse("Your own nodes have not been started here yet.");
   // Beside the panel, the student sees the guesses while they correct them.
   const viewColumn = panel.hasFocus ? ViewColumn.Beside : ViewColumn.Active;
   await window.showTextDocument(file, { viewColumn });
@@ -203,7 +190,7 @@ function createWarningReporter(
     if (reportedKinds.has(kind)) return;
     reportedKinds.add(kind);
     if (reportedKinds.size === 1 && isPanelInSight()) return;
-    const offer = { label: l10n.t("Show Node Output"), command: "raftLab.followAccounts" } as const;
+    const offer = { label: "Show Node Output", command: "raftLab.followAccounts" } as const;
     notify("warning", text, kind === "forgetful" ? [] : [offer]);
   };
 }

@@ -1,6 +1,5 @@
 import {
   Disposable,
-  l10n,
   Range,
   Selection,
   TextEditorRevealType,
@@ -139,10 +138,10 @@ export async function goToLogLine(
   const { file, line } = argumentFields(raw);
   const uri = run && typeof file === "string" ? logsOfRuns.get(run)?.get(file) : undefined;
   if (uri === undefined || typeof line !== "number" || !Number.isInteger(line) || line < 1) {
-    return refuse(l10n.t("Choose a line in the summary of the logs on the cluster panel."));
+    return refuse("Choose a line in the summary of the logs on the cluster panel.");
   }
   if (typeof file === "string" && file.split("/").slice(0, -1).some(isArchive)) {
-    return refuse(l10n.t("This line is in an archive. Unpack it to open the log."));
+    return refuse("This line is in an archive. Unpack it to open the log.");
   }
   const beside = window.visibleTextEditors.find(
     ({ viewColumn }) => viewColumn !== undefined && viewColumn !== page?.viewColumn,

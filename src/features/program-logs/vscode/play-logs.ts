@@ -1,13 +1,4 @@
-import {
-  FileType,
-  l10n,
-  Range,
-  Uri,
-  ViewColumn,
-  window,
-  workspace,
-  type TextDocument,
-} from "vscode";
+import { FileType, Range, Uri, ViewColumn, window, workspace, type TextDocument } from "vscode";
 import { textOfBytes } from "../../../cluster/index.ts";
 import { firstMomentToShow } from "../../../run/history/index.ts";
 import { Run } from "../../../run/index.ts";
@@ -35,9 +26,9 @@ export async function playLogs(
   const given = uriArgument(raw);
   const uri = given === null ? await activeLogOrPickFolder() : parseUriOrPath(given);
   if (given === null && uri === undefined) return undefined;
-  if (uri === undefined) return refuse(l10n.t("Open a log first, or choose a folder with logs."));
+  if (uri === undefined) return refuse("Open a log first, or choose a folder with logs.");
   const name = workspace.asRelativePath(uri);
-  const played = await withProgressIfLong(l10n.t("Reading {0}", name), async (signal) => {
+  const played = await withProgressIfLong(`Reading ${name}`, async (signal) => {
     try {
       const forms = await loadLineForms(uri);
       const found = await loadLogs(uri, forms, signal);
@@ -77,7 +68,7 @@ async function activeLogOrPickFolder(): Promise<Uri | undefined> {
   const mayBeLog = /^(?:log|plaintext|json|csv|raft-)/.test(language);
   if (activeUri !== undefined && (mayBeLog || isNamedAsLog(fileNameOf(activeUri))))
     return activeUri;
-  return await askForFolder(l10n.t("Play"));
+  return await askForFolder("Play");
 }
 
 interface Log {
@@ -136,7 +127,7 @@ async function loadLogs(
     ...notices
       .slice(0, maxNotices)
       .map(({ name, notice }) => `${named(name)}: ${fileNoticeText(notice)}`),
-    ...(more > 0 ? [l10n.t("Other files that were only partly read: {0}.", more)] : []),
+    ...(more > 0 ? [`Other files that were only partly read: ${more}.`] : []),
     ...formatSkippedFiles(isFolder ? read.found.skipped.map(({ file }) => file) : []),
   ];
   return { logs, remarks };
@@ -169,22 +160,14 @@ async function namedLogsIn(folder: Uri): Promise<readonly Uri[]> {
 
 function refuseLarge(uri: Uri, bytes: number | null): Refused {
   return refuse(
-    l10n.t(
-      "{0} has {1} MB of logs, but the panel can play at most {2} MB. Choose fewer logs, or check them with raft-lab check in a terminal.",
-      workspace.asRelativePath(uri),
-      bytes === null ? l10n.t("more than {0}", maxMegabytes) : Math.ceil(bytes / megabyte),
-      maxMegabytes,
-    ),
+    `${workspace.asRelativePath(uri)} has ${bytes === null ? `more than ${maxMegabytes}` : Math.ceil(bytes / megabyte)} MB of logs, but the panel can play at most ${maxMegabytes} MB. Choose fewer logs, or check them with raft-lab check in a terminal.`,
   );
 }
 
 function refuseUnknown(name: string, remarks: readonly string[]): Refused {
-  const text = l10n.t(
-    "Raft Lab recognises no Raft events in {0}. It reads logs from MIT 6.5840, etcd, TiKV, CockroachDB, hashicorp/raft, Kafka, NATS, RabbitMQ and MongoDB.",
-    name,
-  );
+  const text = `Raft Lab recognises no Raft events in ${name}. It reads logs from MIT 6.5840, etcd, TiKV, CockroachDB, hashicorp/raft, Kafka, NATS, RabbitMQ and MongoDB.`;
   return refuse([text, ...remarks].join(" "), {
-    label: l10n.t("Describe My Log Format"),
+    label: "Describe My Log Format",
     command: "raftLab.teachForm",
   });
 }

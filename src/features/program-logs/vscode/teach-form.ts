@@ -1,4 +1,4 @@
-import { l10n, Range, Uri, window, workspace } from "vscode";
+import { Range, Uri, window, workspace } from "vscode";
 import {
   learnLineForms,
   previewWithForms,
@@ -40,9 +40,7 @@ export async function teachForm(raw: unknown): Promise<FormTaught | Refused | un
   const at = given === null ? defaultLocation() : parseUriOrPath(given);
   if (at?.scheme !== "file") {
     return refuse(
-      l10n.t(
-        "Open a log, or the folder with your logs, first. Raft Lab learns the format from them.",
-      ),
+      "Open a log, or the folder with your logs, first. Raft Lab learns the format from them.",
     );
   }
   const folder = workspace.getWorkspaceFolder(at)?.uri ?? (await folderAt(at));
@@ -50,18 +48,15 @@ export async function teachForm(raw: unknown): Promise<FormTaught | Refused | un
   const [problem] = existing?.problems ?? [];
   if (existing !== null && problem !== undefined) {
     await window.showTextDocument(Uri.file(existing.path), { selection: rangeOf(problem.range) });
-    return refuse(l10n.t("Correct this file first: {0}", problem.message));
+    return refuse(`Correct this file first: ${problem.message}`);
   }
   if (existing !== null && (await hasEncodingMismatch(existing))) {
     return refuse(
-      l10n.t(
-        "Nothing was added: {0} is not in UTF-8. Run Change File Encoding on it, reopen it with its encoding, and save it as UTF-8.",
-        linesFileName,
-      ),
+      `Nothing was added: ${linesFileName} is not in UTF-8. Run Change File Encoding on it, reopen it with its encoding, and save it as UTF-8.`,
     );
   }
   const forms = existing?.forms ?? [];
-  const found = await withProgressIfLong(l10n.t("Learning your log format"), (signal, report) =>
+  const found = await withProgressIfLong("Learning your log format", (signal, report) =>
     suggestionsFor(at, folder, { forms, signal, report }).catch((error: unknown) => {
       if (signal.aborted) return null;
       throw error;
@@ -91,16 +86,14 @@ function showResult(suggested: readonly SuggestedLineForm[], result: string | nu
     if (result === null)
       notify(
         "information",
-        l10n.t(
-          "Raft Lab found no line that says who leads. Describe one in this file, and save it.",
-        ),
+        "Raft Lab found no line that says who leads. Describe one in this file, and save it.",
         [],
       );
-    else showDoneStatus(l10n.t("There is nothing to add: Raft Lab already finds {0}.", result));
+    else showDoneStatus(`There is nothing to add: Raft Lab already finds ${result}.`);
   } else if (result !== null) {
     notify(
       "information",
-      l10n.t("Check these guesses, and save the file. With them, Raft Lab finds {0}.", result),
+      `Check these guesses, and save the file. With them, Raft Lab finds ${result}.`,
       [],
     );
   }

@@ -1,5 +1,4 @@
 import { getOrInsert } from "../../../platform/index.ts";
-import { createTranslator } from "../../../views/wording/index.ts";
 import {
   generateQuestion,
   isRightAnswer,
@@ -76,13 +75,12 @@ export function nextQuestionNumber({ questions }: PracticeAnswers, kind: Questio
 export function isAnsweredRight(kind: QuestionKind, { name, number, picks }: GivenAnswer): boolean {
   if (verdicts.size > 2 * answerLimits.answers * questionKinds.length) verdicts.clear();
   return getOrInsert(verdicts, JSON.stringify([kind, name, number, picks]), () =>
-    isRightAnswer(generateQuestion(kind, questionSeed(name, kind, number), english), picks),
+    isRightAnswer(generateQuestion(kind, questionSeed(name, kind, number)), picks),
   );
 }
 
 /** Making a question takes milliseconds, and `answersToKeep` may ask about 200 of them without a pause. */
 const verdicts = new Map<string, boolean>();
-const english = createTranslator({});
 
 /** Only the first answer to a number counts, so a second one changes nothing. At the limit, the numbers go on. */
 export function withAnswer(

@@ -1,7 +1,6 @@
 import { visible } from "../../../cluster/index.ts";
 import { invariant } from "../../../raft/index.ts";
 import { Game } from "../../../sources/scenario/index.ts";
-import type { Translate } from "../../../views/wording/index.ts";
 import { lastMoveText } from "../board/index.ts";
 import { builtInLevel, isPuzzleId, readLevel, type Level } from "../puzzles/index.ts";
 import type { AssignedPuzzle } from "./practice-task.ts";
@@ -20,11 +19,7 @@ export interface PuzzleReplayResult {
  * Plays a student's moves on our puzzle, or on the teacher's text. The moves may be any texts. Those after a win
  * do not matter, and the limits of a game bound the work.
  */
-export function replayPuzzle(
-  puzzle: AssignedPuzzle,
-  moves: readonly string[],
-  t: Translate,
-): PuzzleReplayResult {
+export function replayPuzzle(puzzle: AssignedPuzzle, moves: readonly string[]): PuzzleReplayResult {
   const level = assignedLevel(puzzle);
   const game = new Game(level, { isQuick: true });
   const made: string[] = [];
@@ -36,20 +31,15 @@ export function replayPuzzle(
         move.length > maxShownChars ? `${move.slice(0, maxShownChars)}…` : move,
       );
       const [number, why] = [made.length + 1, visible(obstacle.text)];
-      return {
-        ...played,
-        result: t("Move {0}, “{1}”, cannot be made: {2}.", number, shown, why),
-      };
+      return { ...played, result: `Move ${number}, “${shown}”, cannot be made: ${why}.` };
     }
-    made.push(lastMoveText(game, t));
+    made.push(lastMoveText(game));
     if (!game.isWon) continue;
     const result =
-      made.length === 1
-        ? t("The move reaches the goal.")
-        : t("The {0} moves reach the goal.", made.length);
+      made.length === 1 ? "The move reaches the goal." : `The ${made.length} moves reach the goal.`;
     return { ...played, isWon: true, result };
   }
-  return { ...played, result: t("The moves do not reach the goal.") };
+  return { ...played, result: "The moves do not reach the goal." };
 }
 
 const maxShownChars = 60;

@@ -1,7 +1,7 @@
 import { sameEntry, unreachable } from "../../../raft/index.ts";
 import type { Game, WinEvidence } from "../../../sources/scenario/index.ts";
 import { replaceIdsWithNames } from "../../../views/wording/sentences/index.ts";
-import { joinWithAnd, type CitedSentence, type Translate } from "../../../views/wording/index.ts";
+import { joinWithAnd, type CitedSentence } from "../../../views/wording/index.ts";
 import {
   formatEntryWithIndex,
   formatReadResult,
@@ -12,22 +12,18 @@ import {
 import { findGoalEntry, type GoalEntry } from "./goal-entries.ts";
 
 /** What is true now that the game is won, one sentence for each condition. Null if it is not won. */
-export function describeWin(game: Game, t: Translate): readonly CitedSentence[] | null {
-  return game.winEvidence?.map((winEvidence) => winEvidenceSentence(winEvidence, game, t)) ?? null;
+export function describeWin(game: Game): readonly CitedSentence[] | null {
+  return game.winEvidence?.map((winEvidence) => winEvidenceSentence(winEvidence, game)) ?? null;
 }
 
-function winEvidenceSentence(winEvidence: WinEvidence, game: Game, t: Translate): CitedSentence {
+function winEvidenceSentence(winEvidence: WinEvidence, game: Game): CitedSentence {
   const goalEntry = findGoalEntry(winEvidence, game);
   switch (winEvidence.kind) {
     case "breaks": {
       const { text, section } = winEvidence.finding;
       if (goalEntry === undefined)
-        return { text: replaceIdsWithNames(text, { t, nameOf: nodeName }), section };
-      const lacks = t(
-        "{0} has been elected without {1}, although that entry was committed.",
-        nodeName(goalEntry.node),
-        formatEntryWithIndex(goalEntry, t),
-      );
+        return { text: replaceIdsWithNames(text, { nameOf: nodeName }), section };
+      const lacks = `${nodeName(goalEntry.node)} has been elected without ${formatEntryWithIndex(goalEntry)}, although that entry was committed.`;
       return { text: lacks, section };
     }
     case "twoLeaders": {
@@ -35,81 +31,41 @@ function winEvidenceSentence(winEvidence: WinEvidence, game: Game, t: Translate)
       const [first, second] = [nodeName(one.id), nodeName(other.id)];
       const text =
         one.currentTerm === other.currentTerm
-          ? t("{0} and {1} are both leaders of term {2}.", first, second, one.currentTerm)
-          : t(
-              "{0} leads term {1}, and {2} leads term {3} at the same time.",
-              first,
-              one.currentTerm,
-              second,
-              other.currentTerm,
-            );
+          ? `${first} and ${second} are both leaders of term ${one.currentTerm}.`
+          : `${first} leads term ${one.currentTerm}, and ${second} leads term ${other.currentTerm} at the same time.`;
       return { text, section: "§5.2" };
     }
     case "confirmedLost": {
       const { entry, index, leader } = winEvidence;
-      const text = t(
-        "A client was told that {0} is committed as entry {1}. But {2}, the leader of term {3}, does not have that entry.",
-        formatShortCommand(entry.command),
-        index,
-        nodeName(leader.id),
-        leader.currentTerm,
-      );
+      const text = `A client was told that ${formatShortCommand(entry.command)} is committed as entry ${index}. But ${nodeName(leader.id)}, the leader of term ${leader.currentTerm}, does not have that entry.`;
       return { text, section: "§5.4" };
     }
     case "confirmedOverwritten": {
-      const text = t(
-        "A client was told that {0} is committed as entry {1}. {2}",
-        formatShortEntry(winEvidence.entry, winEvidence.index),
-        winEvidence.index,
-        deletionText(winEvidence, t),
-      );
+      const text = `A client was told that ${formatShortEntry(winEvidence.entry, winEvidence.index)} is committed as entry ${winEvidence.index}. ${deletionText(winEvidence)}`;
       return { text, section: "§5.4" };
     }
     case "majorityOverwritten": {
-      const text = t(
-        "A majority of the nodes had stored {0}. {1}",
-        formatEntryWithIndex(winEvidence, t),
-        deletionText(winEvidence, t),
-      );
+      const text = `A majority of the nodes had stored ${formatEntryWithIndex(winEvidence)}. ${deletionText(winEvidence)}`;
       return { text, section: "§5.4.2" };
     }
     case "staleRead": {
       const { node, name, value, missed } = winEvidence;
-      const text = t(
-        "{0} answered that {1}, although a client had been told before the read that {2} is committed.",
-        nodeName(node),
-        formatReadResult(name, value, t),
-        formatShortCommand(missed.entry.command),
-      );
+      const text = `${nodeName(node)} answered that ${formatReadResult(name, value)}, although a client had been told before the read that ${formatShortCommand(missed.entry.command)} is committed.`;
       return { text, section: "§8" };
     }
     case "appliedTwice": {
       const { node, entry, firstIndex, index } = winEvidence;
-      const text = t(
-        "{0} has applied the one command {1} twice: as entry {2} and as entry {3}.",
-        nodeName(node),
-        formatShortEntry(entry, index),
-        firstIndex,
-        index,
-      );
+      const text = `${nodeName(node)} has applied the one command ${formatShortEntry(entry, index)} twice: as entry ${firstIndex} and as entry ${index}.`;
       return { text, section: "§8" };
     }
     case "voted": {
       const { voter, candidate } = winEvidence;
-      const text = t(
-        "{0} has voted for {1} in term {2}.",
-        nodeName(voter.id),
-        nodeName(candidate),
-        voter.currentTerm,
-      );
+      const text = `${nodeName(voter.id)} has voted for ${nodeName(candidate)} in term ${voter.currentTerm}.`;
       return { text, section: "§5.2" };
     }
     case "holds":
       return {
-        text:
-          goalEntry === undefined
-            ? expectationText(winEvidence, t)
-            : appliedText(goalEntry, game, t),
+        text: goalEntry === undefined ? expectationText(winEvidence) : appliedText(goalEntry, game),
         section: "",
       };
     default:
@@ -117,67 +73,54 @@ function winEvidenceSentence(winEvidence: WinEvidence, game: Game, t: Translate)
   }
 }
 
-function appliedText(goalEntry: GoalEntry, { committed }: Game, t: Translate): string {
-  const [node, own] = [nodeName(goalEntry.node), formatEntryWithIndex(goalEntry, t)];
+function appliedText(goalEntry: GoalEntry, { committed }: Game): string {
+  const [node, own] = [nodeName(goalEntry.node), formatEntryWithIndex(goalEntry)];
   const rival = committed.find(
     ({ index, entry }) => index === goalEntry.index && !sameEntry(entry, goalEntry.entry),
   );
-  if (rival === undefined) return t("{0} has committed and applied {1}.", node, own);
-  return t(
-    "{0} has committed and applied {1}. But {2} is committed, too, at the same index.",
-    node,
-    own,
-    formatEntryWithIndex(rival, t),
-  );
+  if (rival === undefined) return `${node} has committed and applied ${own}.`;
+  return `${node} has committed and applied ${own}. But ${formatEntryWithIndex(rival)} is committed, too, at the same index.`;
 }
 
-function deletionText(
-  { node, replacement }: Extract<WinEvidence, { replacement: unknown }>,
-  t: Translate,
-): string {
+function deletionText({
+  node,
+  replacement,
+}: Extract<WinEvidence, { replacement: unknown }>): string {
   return replacement === undefined
-    ? t("But {0} has deleted it.", nodeName(node))
-    : t("But {0} has replaced it with an entry of term {1}.", nodeName(node), replacement.term);
+    ? `But ${nodeName(node)} has deleted it.`
+    : `But ${nodeName(node)} has replaced it with an entry of term ${replacement.term}.`;
 }
 
-function expectationText(
-  { expectation, nodes }: Extract<WinEvidence, { kind: "holds" }>,
-  t: Translate,
-): string {
-  const names = joinWithAnd(nodes.map(nodeName), t);
+function expectationText({ expectation, nodes }: Extract<WinEvidence, { kind: "holds" }>): string {
+  const names = joinWithAnd(nodes.map(nodeName));
   switch (expectation.kind) {
     case "role":
-      return nodes.map((node) => roleText(nodeName(node), expectation.role, t)).join(" ");
+      return nodes.map((node) => roleText(nodeName(node), expectation.role)).join(" ");
     case "log":
-      return t("On {0}, the terms of the entries are {1}.", names, expectation.terms.join(", "));
+      return `On ${names}, the terms of the entries are ${expectation.terms.join(", ")}.`;
     case "applied": {
       const { commands } = expectation;
-      if (commands.length === 0) return t("No command is applied on {0}.", names);
-      return t(
-        "Applied on {0}, in this order: {1}.",
-        names,
-        commands.map(formatShortCommand).join(", "),
-      );
+      if (commands.length === 0) return `No command is applied on ${names}.`;
+      return `Applied on ${names}, in this order: ${commands.map(formatShortCommand).join(", ")}.`;
     }
     case "committed": {
       const { what, on } = expectation;
-      const where = on === "all" ? t("all nodes") : t("at least {0} of the nodes", on);
-      if (what.kind === "index") return t("Entry {0} is committed on {1}.", what.index, where);
-      if (what.kind === "acknowledged")
-        return t("Every confirmed command is applied on {0}.", where);
-      return t("Applied on {0}: {1}.", where, what.commands.map(formatShortCommand).join(", "));
+      const where = on === "all" ? "all nodes" : `at least ${on} of the nodes`;
+      if (what.kind === "index") return `Entry ${what.index} is committed on ${where}.`;
+      if (what.kind === "acknowledged") return `Every confirmed command is applied on ${where}.`;
+      return `Applied on ${where}: ${what.commands.map(formatShortCommand).join(", ")}.`;
     }
     case "uncommitted": {
       const { what } = expectation;
-      if (what.kind === "index") return t("No node has ever committed entry {0}.", what.index);
-      return t("No node has ever committed {0}.", what.commands.map(formatShortCommand).join(", "));
+      if (what.kind === "index") return `No node has ever committed entry ${what.index}.`;
+      return `No node has ever committed ${what.commands.map(formatShortCommand).join(", ")}.`;
     }
     default:
       return unreachable(expectation);
   }
 }
 
-function roleText(node: string, role: "leader" | "follower" | "candidate", t: Translate): string {
-  if (role === "leader") return t("{0} is a leader.", node);
-  return role === "follower" ? t("{0} is a follower.", node) : t("{0} is a candidate.", node);
+function roleText(node: string, role: "leader" | "follower" | "candidate"): string {
+  if (role === "leader") return `${node} is a leader.`;
+  return role === "follower" ? `${node} is a follower.` : `${node} is a candidate.`;
 }

@@ -6,12 +6,11 @@ import {
   type MessageEnvelope,
 } from "../../../sources/scenario/index.ts";
 import type { MoveOffer } from "../pages/practice/index.ts";
-import type { Translate } from "../../../views/wording/index.ts";
 import { boardMessageKey, formatMessagePhrase } from "./board-message.ts";
 import { formatShortCommand, nodeName } from "../../../views/wording/narrator/index.ts";
 
 /** The moves that are possible now, as buttons. */
-export function listMoveOffers(game: Game, t: Translate): readonly MoveOffer[] {
+export function listMoveOffers(game: Game): readonly MoveOffer[] {
   const { envelopes, nodes, requests } = game;
   return game.moves().flatMap((move): readonly MoveOffer[] => {
     const line = serializeMove(move);
@@ -19,7 +18,7 @@ export function listMoveOffers(game: Game, t: Translate): readonly MoveOffer[] {
       const isLeader = nodes.find(({ id }) => id === move.node)?.state?.role.kind === "leader";
       const isRetry = isClientRetry(move, requests);
       const at = { kind: "node", node: move.node } as const;
-      return [{ line, kind: move.kind, at, ...formatNodeMove(move, { isLeader, isRetry }, t) }];
+      return [{ line, kind: move.kind, at, ...formatNodeMove(move, { isLeader, isRetry }) }];
     }
     return envelopes
       .filter(({ message: { from, to }, number }) => {
@@ -27,7 +26,7 @@ export function listMoveOffers(game: Game, t: Translate): readonly MoveOffer[] {
       })
       .map((envelope) => {
         const at = { kind: "message", key: boardMessageKey(envelope) } as const;
-        return { line, at, ...formatMessageMove(move.kind, envelope, t) };
+        return { line, at, ...formatMessageMove(move.kind, envelope) };
       });
   });
 }
@@ -50,32 +49,28 @@ export function isClientRetry(move: GameMove, requests: Game["requests"]): boole
 export function formatNodeMove(
   move: NodeMove,
   { isLeader, isRetry }: { readonly isLeader: boolean; readonly isRetry: boolean },
-  t: Translate,
 ): Pick<MoveOffer, "label" | "description"> {
   const node = nodeName(move.node);
   switch (move.kind) {
     case "wake":
       return isLeader
-        ? { label: t("Heartbeat"), description: t("Let {0} send heartbeats", node) }
-        : { label: t("Time Out"), description: t("Let {0}'s election timer run out", node) };
+        ? { label: "Heartbeat", description: `Let ${node} send heartbeats` }
+        : { label: "Time Out", description: `Let ${node}'s election timer run out` };
     case "crash":
-      return { label: t("Crash"), description: t("Crash {0}", node) };
+      return { label: "Crash", description: `Crash ${node}` };
     case "restart":
-      return { label: t("Restart"), description: t("Restart {0}", node) };
+      return { label: "Restart", description: `Restart ${node}` };
     case "sync":
-      return { label: t("Save"), description: t("Let {0}'s disk finish saving", node) };
+      return { label: "Save", description: `Let ${node}'s disk finish saving` };
     case "read":
-      return {
-        label: t("Read {0}", move.name),
-        description: t("Read {0} from {1}", move.name, node),
-      };
+      return { label: `Read ${move.name}`, description: `Read ${move.name} from ${node}` };
     case "submit": {
       const command = formatShortCommand(move.command);
-      const label = isRetry ? t("Retry {0}", command) : t("Submit {0}", command);
-      if (move.by === null) return { label, description: t("Submit {0} to {1}", command, node) };
+      const label = isRetry ? `Retry ${command}` : `Submit ${command}`;
+      if (move.by === null) return { label, description: `Submit ${command} to ${node}` };
       const description = isRetry
-        ? t("Let {0} submit {1} again, to {2}", move.by.name, command, node)
-        : t("Let {0} submit {1} to {2}", move.by.name, command, node);
+        ? `Let ${move.by.name} submit ${command} again, to ${node}`
+        : `Let ${move.by.name} submit ${command} to ${node}`;
       return { label, description };
     }
     default:
@@ -86,15 +81,14 @@ export function formatNodeMove(
 export function formatMessageMove(
   kind: "deliver" | "lose",
   { message, fate }: MessageEnvelope,
-  t: Translate,
 ): Pick<MoveOffer, "kind" | "label" | "description"> {
-  const [what, to] = [formatMessagePhrase(message, t), nodeName(message.to)];
+  const [what, to] = [formatMessagePhrase(message), nodeName(message.to)];
   if (kind === "lose") {
-    return { kind, label: t("Drop"), description: t("Drop {0} on its way to {1}", what, to) };
+    return { kind, label: "Drop", description: `Drop ${what} on its way to ${to}` };
   }
   if (fate === "waiting") {
-    return { kind, label: t("Deliver"), description: t("Deliver {0} to {1}", what, to) };
+    return { kind, label: "Deliver", description: `Deliver ${what} to ${to}` };
   }
-  const description = t("Deliver {0} to {1} again", what, to);
-  return { kind: "repeat", label: t("Deliver Again"), description };
+  const description = `Deliver ${what} to ${to} again`;
+  return { kind: "repeat", label: "Deliver Again", description };
 }

@@ -1,7 +1,7 @@
 import { ignores, lastIndex, RaftNode, type Log } from "../../../raft/index.ts";
 import type { Game, GameNode, GameRequest, GameTurn } from "../../../sources/scenario/index.ts";
 import type { EventOf, TraceEvent } from "../../../trace/index.ts";
-import type { CitedSentence, Translate } from "../../../views/wording/index.ts";
+import type { CitedSentence } from "../../../views/wording/index.ts";
 import {
   formatReadResult,
   formatShortCommand,
@@ -29,7 +29,7 @@ export function selectMainRemarks(remarks: readonly Remark[]): readonly CitedSen
 }
 
 /** Everything that can be said about the game's last move or step. */
-export function lastMoveRemarks(game: Game, t: Translate): readonly Remark[] {
+export function lastMoveRemarks(game: Game): readonly Remark[] {
   const turn = game.last;
   if (turn === null) return [];
   const isFailed = turn.events.some(({ kind }) => kind === "failed");
@@ -38,16 +38,16 @@ export function lastMoveRemarks(game: Game, t: Translate): readonly Remark[] {
   // The step that has stopped a node would fail here again.
   const steps = isFailed ? [] : stepsOf(turn, logs);
   return [
-    ...turn.events.flatMap((event) => lifeRemarks(event, nodes, t)),
-    ...steps.flatMap((step) => stepRemarks(step, t)),
-    ...diskRemarks(game, turn, steps, t),
-    ...turn.events.flatMap((event) => clientRemarks(event, game.requests, t)),
+    ...turn.events.flatMap((event) => lifeRemarks(event, nodes)),
+    ...steps.flatMap((step) => stepRemarks(step)),
+    ...diskRemarks(game, turn, steps),
+    ...turn.events.flatMap((event) => clientRemarks(event, game.requests)),
   ];
 }
 
 /** Whether a node has done something in the last move that Raft forbids. */
-export function isRuleBroken(game: Game, t: Translate): boolean {
-  return lastMoveRemarks(game, t).some(({ broken }) => broken !== undefined);
+export function isRuleBroken(game: Game): boolean {
+  return lastMoveRemarks(game).some(({ broken }) => broken !== undefined);
 }
 
 function stepsOf({ inputs }: GameTurn, logs: readonly Log[]): readonly BoardStep[] {
@@ -58,67 +58,55 @@ function stepsOf({ inputs }: GameTurn, logs: readonly Log[]): readonly BoardStep
   });
 }
 
-function lifeRemarks(
-  event: TraceEvent,
-  nodes: readonly GameNode[],
-  t: Translate,
-): readonly Remark[] {
+function lifeRemarks(event: TraceEvent, nodes: readonly GameNode[]): readonly Remark[] {
   switch (event.kind) {
     case "crashed":
       return nodes
         .filter(({ id }) => id === event.node)
-        .map((node) => remark(crashText(node, event.unsaved > 0, t), "Figure 2"));
+        .map((node) => remark(crashText(node, event.unsaved > 0), "Figure 2"));
     case "started":
-      return [remark(restartText(event, t), "Figure 2")];
+      return [remark(restartText(event), "Figure 2")];
     case "failed": {
-      const text = t(
-        "{0} stops: it has reached a state that cannot occur in Raft.",
-        nodeName(event.node),
-      );
+      const text = `${nodeName(event.node)} stops: it has reached a state that cannot occur in Raft.`;
       return [keyRemark(text, "")];
     }
     case "dropped":
-      return [minorRemark(t("Nobody is told that a message is lost."), "")];
+      return [minorRemark("Nobody is told that a message is lost.", "")];
     default:
       return [];
   }
 }
 
-function crashText({ id, disk }: GameNode, hasLost: boolean, t: Translate): string {
+function crashText({ id, disk }: GameNode, hasLost: boolean): string {
   const node = nodeName(id);
-  if (hasLost) return t("{0} is down, and has lost what was not on its disk yet.", node);
+  if (hasLost) return `${node} is down, and has lost what was not on its disk yet.`;
   if (disk.votedFor === null) {
     return lastIndex(disk.log) === 0
-      ? t("{0} is down. Its disk has term {1}, and no vote.", node, disk.currentTerm)
-      : t("{0} is down. Its disk has its log and term {1}, and no vote.", node, disk.currentTerm);
+      ? `${node} is down. Its disk has term ${disk.currentTerm}, and no vote.`
+      : `${node} is down. Its disk has its log and term ${disk.currentTerm}, and no vote.`;
   }
   return lastIndex(disk.log) === 0
-    ? t("{0} is down. Its term and its vote stay on its disk.", node)
-    : t("{0} is down. Its term, its vote and its log stay on its disk.", node);
+    ? `${node} is down. Its term and its vote stay on its disk.`
+    : `${node} is down. Its term, its vote and its log stay on its disk.`;
 }
 
-function restartText({ node, saved }: EventOf<"started">, t: Translate): string {
+function restartText({ node, saved }: EventOf<"started">): string {
   const { currentTerm, votedFor, log } = saved;
   const name = nodeName(node);
   if (votedFor === null)
-    return t("{0} is back as a follower in term {1}, with no vote on its disk.", name, currentTerm);
+    return `${name} is back as a follower in term ${currentTerm}, with no vote on its disk.`;
   return lastIndex(log) === 0
-    ? t("{0} is back as a follower in term {1}, and remembers its vote.", name, currentTerm)
-    : t("{0} is back as a follower in term {1}, with its vote and its log.", name, currentTerm);
+    ? `${name} is back as a follower in term ${currentTerm}, and remembers its vote.`
+    : `${name} is back as a follower in term ${currentTerm}, with its vote and its log.`;
 }
 
 /** Says what a slow disk holds back, or would have to hold back. */
-function diskRemarks(
-  game: Game,
-  turn: GameTurn,
-  steps: readonly BoardStep[],
-  t: Translate,
-): readonly Remark[] {
+function diskRemarks(game: Game, turn: GameTurn, steps: readonly BoardStep[]): readonly Remark[] {
   const { move, events } = turn;
   if (move?.kind === "sync") {
     const text = events.some(({ kind }) => kind === "sent")
-      ? t("{0} has saved its state, and its messages leave.", nodeName(move.node))
-      : t("{0} has saved its state, so a crash cannot undo it.", nodeName(move.node));
+      ? `${nodeName(move.node)} has saved its state, and its messages leave.`
+      : `${nodeName(move.node)} has saved its state, so a crash cannot undo it.`;
     return [remark(text, "Figure 2")];
   }
   const writing = game.nodes.filter(({ isWriting }) => isWriting).map(({ id }) => id);
@@ -131,26 +119,16 @@ function diskRemarks(
     return ignores(before, "save-before-answering")
       ? [
           ignoredRuleRemark(
-            t("{0} sends its message before its disk has saved its state.", node),
+            `${node} sends its message before its disk has saved its state.`,
             "save-before-answering",
-            t,
           ),
         ]
-      : [
-          remark(
-            t("{0} holds its message back until its disk has saved its state.", node),
-            "Figure 2",
-          ),
-        ];
+      : [remark(`${node} holds its message back until its disk has saved its state.`, "Figure 2")];
   });
 }
 
-function clientRemarks(
-  event: TraceEvent,
-  requests: readonly GameRequest[],
-  t: Translate,
-): readonly Remark[] {
-  if (event.kind === "requested") return retryRemarks(event, t);
+function clientRemarks(event: TraceEvent, requests: readonly GameRequest[]): readonly Remark[] {
+  if (event.kind === "requested") return retryRemarks(event);
   if (event.kind !== "answered") return [];
   const operation = requests.find(({ id }) => id === event.action)?.operation;
   if (operation === undefined) return [];
@@ -159,32 +137,25 @@ function clientRemarks(
     return answer.kind === "read"
       ? [
           keyRemark(
-            t(
-              "{0} tells the client that {1}.",
-              node,
-              formatReadResult(operation.name, answer.value, t),
-            ),
+            `${node} tells the client that ${formatReadResult(operation.name, answer.value)}.`,
             "§8",
           ),
         ]
-      : [remark(t("{0} refuses the read: the client must ask the new leader.", node), "§8")];
+      : [remark(`${node} refuses the read: the client must ask the new leader.`, "§8")];
   }
   const [client, command] = [
-    operation.by?.name ?? t("the client"),
+    operation.by?.name ?? "the client",
     formatShortCommand(operation.command),
   ];
   if (answer.kind === "committed") {
-    return [keyRemark(t("{0} tells {1} that {2} is committed.", node, client, command), "§5.3")];
+    return [keyRemark(`${node} tells ${client} that ${command} is committed.`, "§5.3")];
   }
   if (answer.kind !== "superseded") return [];
-  return [remark(t("{0} tells {1} that {2} was not committed.", node, client, command), "§5.3")];
+  return [remark(`${node} tells ${client} that ${command} was not committed.`, "§5.3")];
 }
 
-function retryRemarks({ node, requests }: EventOf<"requested">, t: Translate): readonly Remark[] {
+function retryRemarks({ node, requests }: EventOf<"requested">): readonly Remark[] {
   if (!requests.some(({ withheld }) => withheld === "repeated")) return [];
-  const text = t(
-    "{0} recognises the retry, and does not append the command again.",
-    nodeName(node),
-  );
+  const text = `${nodeName(node)} recognises the retry, and does not append the command again.`;
   return [keyRemark(text, "§8")];
 }

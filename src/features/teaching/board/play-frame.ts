@@ -1,7 +1,7 @@
 import { invariant } from "../../../raft/index.ts";
 import type { Game, GameTurn } from "../../../sources/scenario/index.ts";
 import type { BoardFrame, BoardSpot } from "../pages/practice/index.ts";
-import type { CitedSentence, Translate } from "../../../views/wording/index.ts";
+import type { CitedSentence } from "../../../views/wording/index.ts";
 import { createBoard, type BoardOptions } from "./create-board.ts";
 import { lastMoveRemarks, selectMainRemarks } from "./move-remarks.ts";
 import { changedSpots, lastMoveText } from "./board-frame.ts";
@@ -23,12 +23,7 @@ export type FrameScript =
     };
 
 /** Plays one frame in the game. Its lines must be our own and possible: a player's belong to `Game.play`. */
-export function playFrame(
-  game: Game,
-  frame: FrameScript,
-  t: Translate,
-  options: BoardOptions = {},
-): BoardFrame {
+export function playFrame(game: Game, frame: FrameScript, options: BoardOptions = {}): BoardFrame {
   const turns: GameTurn[] = [];
   const remarks: Remark[] = [];
   for (const line of typeof frame === "string" ? [frame] : frame.lines) {
@@ -38,11 +33,11 @@ export function playFrame(
       `a film can play ${line}: ${obstacle?.text}`,
     );
     turns.push(game.last);
-    remarks.push(...lastMoveRemarks(game, t));
+    remarks.push(...lastMoveRemarks(game));
   }
-  const board = createBoard(game, t, options);
+  const board = createBoard(game, options);
   const played = { board, effects: selectMainRemarks(remarks), marked: changedSpots(turns, board) };
-  if (typeof frame === "string") return { ...played, move: lastMoveText(game, t) };
+  if (typeof frame === "string") return { ...played, move: lastMoveText(game) };
   const { caption, effects = played.effects, marked = played.marked } = frame;
   return { board, move: caption, effects, marked };
 }

@@ -1,69 +1,68 @@
 import { unreachable } from "../../../raft/index.ts";
-import type { Translate } from "../../../views/wording/index.ts";
 import type { ChecklistAction } from "./next-action.ts";
 
-export function checklistActionLabel(action: ChecklistAction, t: Translate): string {
+export function checklistActionLabel(action: ChecklistAction): string {
   switch (action.kind) {
     case "takeTour":
-      return t("Take the Guided Tour");
+      return "Take the Guided Tour";
     case "startSimulation":
-      return t("Start Simulation");
+      return "Start Simulation";
     case "manageTrust":
-      return action.start === null ? t("Manage Workspace Trust") : t("Trust and Start…");
+      return action.start === null ? "Manage Workspace Trust" : "Trust and Start…";
     case "practise":
-      return t("Practise");
+      return "Practise";
     case "openFolder":
-      return t("Open a Folder");
+      return "Open a Folder";
     case "openLogs":
-      return t("Open Replicated Log");
+      return "Open Replicated Log";
     case "showVotes":
-      return t("Show Terms and Votes");
+      return "Show Terms and Votes";
     case "start":
-      return t("Start Raft Cluster");
+      return "Start Raft Cluster";
     case "startOwnNodes":
-      return t("Start My Own Nodes");
+      return "Start My Own Nodes";
     case "startTask":
-      return t("Start Task {0}", action.task);
+      return `Start Task ${action.task}`;
     case "showOutput":
-      return t("Show Node Output");
+      return "Show Node Output";
     case "showFiles":
-      return t("Show Their Files");
+      return "Show Their Files";
     case "reportFiles":
-      return t("Write a Report of These Files");
+      return "Write a Report of These Files";
     case "testWithFaults":
-      return t("Test with Faults");
+      return "Test with Faults";
     case "checkLab":
-      return t("Check My Lab");
+      return "Check My Lab";
     case "recordTest":
-      return t("Record a Test");
+      return "Record a Test";
     case "resume":
-      return t("Resume the Cluster");
+      return "Resume the Cluster";
     case "backToCluster":
-      return t("Back to Your Cluster");
+      return "Back to Your Cluster";
     case "submit":
-      return t("Submit Entry");
+      return "Submit Entry";
     case "heal":
-      return t("Heal");
+      return "Heal";
     case "addNode":
-      return t("Add Node");
+      return "Add Node";
     case "crash":
-      return t("Crash {0}", action.node);
+      return `Crash ${action.node}`;
     case "restart":
-      return t("Restart {0}", action.node);
+      return `Restart ${action.node}`;
     case "isolate":
-      return t("Isolate {0}", action.node);
+      return `Isolate ${action.node}`;
     case "writeReport":
-      return t("Write Lab Report");
+      return "Write Lab Report";
     case "updateReport":
-      return t("Update the Report");
+      return "Update the Report";
     case "openReport":
-      return t("Open the Report");
+      return "Open the Report";
     case "openStep":
-      return t("Go to the Missing Step");
+      return "Go to the Missing Step";
     case "openTask":
-      return t("Open the Task");
+      return "Open the Task";
     case "showFault":
-      return t("Open {0}", action.file);
+      return `Open ${action.file}`;
     default:
       return unreachable(action);
   }

@@ -6,7 +6,6 @@ import type {
   ChecklistNote,
   ChecklistProject,
 } from "../pages/checklist/index.ts";
-import type { Translate } from "../../../views/wording/index.ts";
 import { showsRuleViolation, type MarkedRequirement } from "../marking/index.ts";
 import { labQuestions } from "../report/index.ts";
 import { lacksCatchUp } from "./catch-up.ts";
@@ -32,11 +31,7 @@ export interface LabChecklist {
 }
 
 /** The side bar: what the student can do with a Raft of their own, and then the steps of the lab. */
-export function createChecklist(
-  progress: LabProgress,
-  now: LabWindowState,
-  t: Translate,
-): LabChecklist {
+export function createChecklist(progress: LabProgress, now: LabWindowState): LabChecklist {
   const { task, taskFile, hasBegun } = progress;
   const { projects: kinds = [] } = now;
   // A student who has nodes of their own does the lab with them, unless they have started ours.
@@ -44,11 +39,11 @@ export function createChecklist(
   const isOwnProgram = now.isOwnProgram === true || (kinds.includes("ownNodes") && isUnstarted);
   const scripts = isOwnProgram ? now.scripts : undefined;
   const windowState = { ...now, isOwnProgram, scripts };
-  const titleOf = (id: LabStepId) => labStepTitle(id, task, t, isOwnProgram);
+  const titleOf = (id: LabStepId) => labStepTitle(id, task, isOwnProgram);
   const listed = labStepsOf(task, needsStepForRules(progress)).flatMap((id) =>
-    id === "report" ? [] : { id, title: titleOf(id), ...statusOf(id, progress, windowState, t) },
+    id === "report" ? [] : { id, title: titleOf(id), ...statusOf(id, progress, windowState) },
   );
-  const handIn = handInStatus(progress, listed, t);
+  const handIn = handInStatus(progress, listed);
   const steps = [
     ...listed,
     { id: "report" as const, title: titleOf("report"), ...reportStatus(progress, handIn) },
@@ -61,7 +56,7 @@ export function createChecklist(
   // An edited file would cost points in the report. A bug of a student's own nodes cannot be undone.
   const isToUndo = ({ state }: StepStatus) => state === "broken" && !isOwnProgram;
   const nextStep = steps.find((step) => isToDo(step) || isToUndo(step)) ?? steps.at(-1);
-  const offers = kinds.map((kind) => createProjectOffer(kind, progress, windowState, t));
+  const offers = kinds.map((kind) => createProjectOffer(kind, progress, windowState));
   // A teacher's task, or a lab with our nodes or with raftos, is what the student is working on.
   const isLabMeant = taskFile !== null || (isUnderWay && (!isOwnProgram || scripts !== undefined));
   const nextOffered = isLabMeant ? undefined : offers.flatMap(({ actions }) => actions)[0];
@@ -71,7 +66,7 @@ export function createChecklist(
     ...steps.map(({ action }) => action),
     ...offers.flatMap(({ actions }) => actions),
   ].flatMap((action) => action ?? []);
-  const trust = now.isUntrusted === true ? workspaceTrustOffer(wanted, t) : undefined;
+  const trust = now.isUntrusted === true ? workspaceTrustOffer(wanted) : undefined;
   const next = trust?.actions[0] ?? nextOffered ?? nextStep?.action;
   const actions = new Map<string, ChecklistAction>();
   const buttonOf = (action: ChecklistAction | null): ChecklistButton | null => {
@@ -79,7 +74,7 @@ export function createChecklist(
     if (action !== null && trust !== undefined && needsTrust(action)) return null;
     if (action === null || actions.has(key)) return null;
     actions.set(key, action);
-    return { key, label: checklistActionLabel(action, t), isPrimary: key === JSON.stringify(next) };
+    return { key, label: checklistActionLabel(action), isPrimary: key === JSON.stringify(next) };
   };
   // The note is always in sight, so it gets this button before any step does.
   const wayBack = now.simulation === undefined ? null : buttonOf({ kind: "backToCluster" });
@@ -88,7 +83,7 @@ export function createChecklist(
       return { title, text, buttons: offered.flatMap((action) => buttonOf(action) ?? []) };
     },
   );
-  const stateTexts = { done: t("done"), open: t("to do"), broken: t("failed") };
+  const stateTexts = { done: "done", open: "to do", broken: "failed" };
   const hasLogFiles = !isOwnProgram || progress.logs.length > 0;
   // The page shows one open step at a time, so such steps may repeat each other's buttons.
   const stepButtons = new Map<string, ChecklistButton>();
@@ -103,14 +98,14 @@ export function createChecklist(
   const isComplete = steps.every(({ id, state }) => state === "done" || id === "tour");
   const items = steps.map((step): ChecklistItem => {
     const { id, title, state } = step;
-    const question = questionOf(id, progress, t);
+    const question = questionOf(id, progress);
     const isAsked = question !== null && (state === "done" || question.answer !== "");
     const remarks = [
-      isAsked ? questionRemark(id, progress, now, t) : "",
-      id === "report" && isComplete && !now.isTourTaken ? statusTexts(t).tourOptional() : "",
+      isAsked ? questionRemark(id, progress, now) : "",
+      id === "report" && isComplete && !now.isTourTaken ? statusTexts().tourOptional() : "",
     ];
     const text = [...remarks, step.text].filter((each) => each !== "").join(" ");
-    const hint = (scripts && raftosStepHint(id, t)) ?? labStepHint(id, hasLogFiles, t);
+    const hint = (scripts && raftosStepHint(id)) ?? labStepHint(id, hasLogFiles);
     const guide = { hint: state === "broken" ? "" : hint, question };
     // The view has the run that the panel shows. If an offer above the steps has this button, it is not repeated.
     const isClusterShown = typeof now.cluster === "object";
@@ -126,24 +121,24 @@ export function createChecklist(
       ...guide,
     };
   });
-  const heading = isOwnProgram ? t("The lab, with your nodes") : t("Learn Raft with a cluster");
+  const heading = isOwnProgram ? "The lab, with your nodes" : "Learn Raft with a cluster";
   const defaultNote =
     now.lacksFolder === true
-      ? storageNote(hasBegun, buttonOf, t)
-      : (noteOf(progress, buttonOf, t) ?? earlierReportNote(progress, steps) ?? rootNote(now, t));
+      ? storageNote(hasBegun, buttonOf)
+      : (noteOf(progress, buttonOf) ?? earlierReportNote(progress, steps) ?? rootNote(now));
   const ofLab = handIn.kind === "stale" ? withStaleReport(defaultNote, handIn.text) : defaultNote;
   const note =
-    now.simulation === undefined ? ofLab : withSimulation(ofLab, now.simulation, wayBack, t);
+    now.simulation === undefined ? ofLab : withSimulation(ofLab, now.simulation, wayBack);
   const lead = projects.length > 0 && { lead: { projects, heading } };
   const labels = {
-    next: t("Next"),
-    answer: t("Your answer, for the report"),
-    noAnswer: t("You have not answered this step's question yet"),
-    unconfirmed: t("You wrote this answer about an earlier cluster."),
-    keep: t("Keep This Answer"),
+    next: "Next",
+    answer: "Your answer, for the report",
+    noAnswer: "You have not answered this step's question yet",
+    unconfirmed: "You wrote this answer about an earlier cluster.",
+    keep: "Keep This Answer",
   };
   const checklist = { ...lead, note, items, current: nextStep?.id ?? "", labels };
-  const summary = isComplete ? t("ready to hand in") : countText(steps, t);
+  const summary = isComplete ? "ready to hand in" : countText(steps);
   return { checklist, actions, summary, handIn };
 }
 
@@ -157,43 +152,37 @@ function withSimulation(
   note: ChecklistNote | null,
   name: string,
   button: ChecklistButton | null,
-  t: Translate,
 ): ChecklistNote {
-  const warning = t("Nothing that you do in {0} counts for this list.", name);
+  const warning = `Nothing that you do in ${name} counts for this list.`;
   const text = note === null ? warning : `${warning} ${note.text}`;
   return { text, isProblem: note?.isProblem ?? false, button };
 }
 
 /** The tour is optional, so it never counts as missing. */
-function countText(steps: readonly LabStep[], t: Translate): string {
+function countText(steps: readonly LabStep[]): string {
   const counted = steps.filter(({ id, state }) => id !== "tour" || state === "done");
   const count = counted.filter(({ state }) => state === "done").length;
-  return count === 0 ? "" : t("{0} of {1} done", count, counted.length);
+  return count === 0 ? "" : `${count} of ${counted.length} done`;
 }
 
 /** What the student needs to know about their own cluster to answer a step's question. */
-function questionRemark(
-  id: LabStepId,
-  progress: LabProgress,
-  now: LabWindowState,
-  t: Translate,
-): string {
+function questionRemark(id: LabStepId, progress: LabProgress, now: LabWindowState): string {
   const { firstLeader, failover } = progress.facts ?? {};
-  const texts = statusTexts(t);
+  const texts = statusTexts();
   if (id === "leader" && firstLeader !== undefined)
     return texts.firstLeader(firstLeader.name, firstLeader.term);
   if (id === "crash" && failover !== undefined) {
     const { crashed, next, millis } = failover;
     return `${texts.leaderCrashed(crashed.name, crashed.term)} ${texts.successor(next.name, next.term, millis)}`;
   }
-  return id === "majority" ? sizeRemark(progress, now, t) : "";
+  return id === "majority" ? sizeRemark(progress, now) : "";
 }
 
 /** The question about the majority speaks of three nodes. Its words are fixed, because answers are stored by them. */
-function sizeRemark({ logs }: LabProgress, { cluster }: LabWindowState, t: Translate): string {
+function sizeRemark({ logs }: LabProgress, { cluster }: LabWindowState): string {
   const size = typeof cluster === "object" ? cluster.running + cluster.down.length : logs.length;
   if (size === 3 || size === 0) return "";
-  return statusTexts(t).otherSize(size);
+  return statusTexts().otherSize(size);
 }
 
 interface LabStep extends StepStatus {
@@ -219,9 +208,8 @@ function needsStepForRules({ requirements }: LabProgress): boolean {
 function storageNote(
   hasBegun: boolean,
   buttonOf: (action: ChecklistAction) => ChecklistButton | null,
-  t: Translate,
 ): ChecklistNote {
-  const text = t("No folder is open, so your files and report go to VS Code's storage.");
+  const text = "No folder is open, so your files and report go to VS Code's storage.";
   return { text, isProblem: false, button: hasBegun ? null : buttonOf({ kind: "openFolder" }) };
 }
 
@@ -235,9 +223,9 @@ function earlierReportNote(
   return { text, isProblem: false, button: null };
 }
 
-function rootNote({ rootName }: LabWindowState, t: Translate): ChecklistNote | null {
+function rootNote({ rootName }: LabWindowState): ChecklistNote | null {
   if (rootName === undefined) return null;
-  const text = t("Your files and report go to {0}, the first folder of this workspace.", rootName);
+  const text = `Your files and report go to ${rootName}, the first folder of this workspace.`;
   return { text, isProblem: false, button: null };
 }
 
@@ -245,9 +233,8 @@ function rootNote({ rootName }: LabWindowState, t: Translate): ChecklistNote | n
 function questionOf(
   id: LabStepId,
   { task, answers, cluster }: LabProgress,
-  t: Translate,
 ): ChecklistItem["question"] {
-  const text = labQuestions(t)[id];
+  const text = labQuestions()[id];
   if (text === undefined || task.questions.length > 0) return null;
   const found = answers.find(({ question }) => question === text);
   const isUnconfirmed = found !== undefined && isOfOtherCluster(found, cluster);
@@ -257,16 +244,15 @@ function questionOf(
 function noteOf(
   { taskFile, requirements }: LabProgress,
   buttonOf: (action: ChecklistAction) => ChecklistButton | null,
-  t: Translate,
 ): ChecklistNote | null {
   if (taskFile === null) return null;
   const { path, name, problem } = taskFile;
   if (problem === null) {
     const [points, maxPoints] = [sumOf(requirements, "points"), sumOf(requirements, "most")];
-    const text = t("{0} of {1} points for the task in {2}.", points, maxPoints, name);
+    const text = `${points} of ${maxPoints} points for the task in ${name}.`;
     return { text, isProblem: false, button: null };
   }
-  const text = t("{0} This list shows the default lab instead.", problem);
+  const text = `${problem} This list shows the default lab instead.`;
   return { text, isProblem: true, button: buttonOf({ kind: "openTask", path }) };
 }
 
@@ -276,29 +262,23 @@ function statusOf(
   id: Exclude<LabStepId, "report">,
   progress: LabProgress,
   windowState: LabWindowState,
-  t: Translate,
 ): StepStatus {
   if (id === "tour") {
     const { isTourTaken, tourChapters = [] } = windowState;
     const count = tourChapters.filter(Boolean).length;
-    const text = count === 0 ? "" : statusTexts(t).tourChapters(count, tourChapters.length);
+    const text = count === 0 ? "" : statusTexts().tourChapters(count, tourChapters.length);
     return isTourTaken ? done : { state: "open", text, action: { kind: "takeTour" } };
   }
   const requirement = progress.requirements.find((each) => each.id === id);
   invariant(requirement !== undefined, "each requirement of the task is checked");
-  const ofFiles = id === "agree" ? filesStepStatus(progress, windowState, t) : undefined;
+  const ofFiles = id === "agree" ? filesStepStatus(progress, windowState) : undefined;
   if (ofFiles !== undefined) return ofFiles;
-  const status = requirementStatus(requirement, progress, windowState, t);
-  return windowState.isCheckBehind === true ? untilChecked(id, status, windowState, t) : status;
+  const status = requirementStatus(requirement, progress, windowState);
+  return windowState.isCheckBehind === true ? untilChecked(id, status, windowState) : status;
 }
 
 /** The step may be done already. So it neither says what the files lacked, nor asks for the same fault again. */
-function untilChecked(
-  id: LabStepId,
-  status: StepStatus,
-  { cluster }: LabWindowState,
-  t: Translate,
-): StepStatus {
+function untilChecked(id: LabStepId, status: StepStatus, { cluster }: LabWindowState): StepStatus {
   const { state, text, action } = status;
   // The step with the majority speaks only of the live cluster.
   const isOfFiles = id !== "majority" && id !== "practice";
@@ -309,7 +289,7 @@ function untilChecked(
   const preparesFault = id === "crash" && !isElecting && action?.kind !== "resume";
   return {
     state,
-    text: (id === "crash" ? nextElectionText(cluster, t) : undefined) ?? statusTexts(t).checking(),
+    text: (id === "crash" ? nextElectionText(cluster) : undefined) ?? statusTexts().checking(),
     action: isFault || preparesFault ? null : action,
   };
 }
@@ -318,24 +298,23 @@ function requirementStatus(
   requirement: MarkedRequirement,
   progress: LabProgress,
   windowState: LabWindowState,
-  t: Translate,
 ): StepStatus {
   const { task, requirements, hasBegun, catchUp } = progress;
   if (requirement.verdict === "met" && !lacksCatchUp(requirement.id, catchUp)) return done;
   const action = nextChecklistAction(requirement, progress, windowState);
   if (requirement.verdict === "met") {
-    const text = catchUp === "missed" ? statusTexts(t).missed() : statusTexts(t).noneMissed();
+    const text = catchUp === "missed" ? statusTexts().missed() : statusTexts().noneMissed();
     return { state: "open", text, action };
   }
   if (requirement.id === "practice") {
-    return { state: "open", text: practiceText(requirement, t), action };
+    return { state: "open", text: practiceText(requirement), action };
   }
   if (showsRuleViolation(requirement)) {
     const { reason } = requirement;
     const text =
       windowState.isOwnProgram === true
         ? reason
-        : t("{0} If you edited a file, undo your change.", reason);
+        : `${reason} If you edited a file, undo your change.`;
     return { state: "broken", text, action };
   }
   // Until a leader is elected, every later step would only say that there is none.
@@ -343,13 +322,13 @@ function requirementStatus(
   if (waiting !== undefined && requirement !== waiting)
     return { state: "open", text: "", action: null };
   if (requirement === waiting && action === null) {
-    return { state: "open", text: statusTexts(t).firstElection(), action };
+    return { state: "open", text: statusTexts().firstElection(), action };
   }
-  const text = hasBegun ? missingText(requirement, task, windowState, action, t) : "";
+  const text = hasBegun ? missingText(requirement, task, windowState, action) : "";
   return { state: "open", text, action };
 }
 
-function practiceText({ practice, place, reason }: MarkedRequirement, t: Translate): string {
+function practiceText({ practice, place, reason }: MarkedRequirement): string {
   // Without `place`, the file with the answers cannot be read, and the reason says why.
   if (practice === undefined || place === null) return reason;
   const puzzles = practice.items.filter(({ kind }) => kind === "puzzle");
@@ -357,8 +336,8 @@ function practiceText({ practice, place, reason }: MarkedRequirement, t: Transla
   const questions = practice.items.filter(({ kind }) => kind === "questions");
   const [right, asked] = [sumOf(questions, "points"), sumOf(questions, "most")];
   return [
-    ...(puzzles.length === 0 ? [] : [t("Puzzles solved: {0} of {1}.", solved, puzzles.length)]),
-    ...(asked === 0 ? [] : [t("Right answers: {0} of {1}.", right, asked)]),
+    ...(puzzles.length === 0 ? [] : [`Puzzles solved: ${solved} of ${puzzles.length}.`]),
+    ...(asked === 0 ? [] : [`Right answers: ${right} of ${asked}.`]),
   ].join(" ");
 }
 

@@ -1,5 +1,4 @@
 import { firstSentence } from "../../../platform/index.ts";
-import type { Translate } from "../../../views/wording/index.ts";
 import { showsRuleViolation, type MarkedRequirement } from "../marking/index.ts";
 import { hasTeachersTask, type LabProgress, type LabWindowState } from "./progress.ts";
 import { statusTexts } from "./status-texts.ts";
@@ -27,7 +26,6 @@ export function isFindingInFiles(requirement: MarkedRequirement): boolean {
 export function filesStepStatus(
   progress: LabProgress,
   { editorError, seenLogs = [], isOwnProgram = false }: LabWindowState,
-  t: Translate,
 ): StepStatus | undefined {
   const { requirements, logs, fileError } = progress;
   const error = editorError ?? fileError;
@@ -35,17 +33,16 @@ export function filesStepStatus(
     const { file, line } = error;
     // A diagnostic of the editor has only its whole message, which is too long for the list.
     const fact = error === editorError ? firstSentence(error.text) : error.text;
-    const found = t("See line {1} of {0}. {2}", file, line, fact);
+    const found = `See line ${line} of ${file}. ${fact}`;
     const action = { kind: "showFault", file, line } as const;
     if (!isOwnProgram) {
-      const text = t("{0} If you edited a file, undo your change and save.", found);
+      const text = `${found} If you edited a file, undo your change and save.`;
       return { state: "broken", text, action };
     }
     const costsPoints = requirements.some(isFindingInFiles);
     return {
       state: "broken",
-      text:
-        costsPoints || !hasTeachersTask(progress) ? found : t("{0} This costs no points.", found),
+      text: costsPoints || !hasTeachersTask(progress) ? found : `${found} This costs no points.`,
       action,
     };
   }
@@ -55,17 +52,17 @@ export function filesStepStatus(
   const wanted = Math.min(logs.length, enoughLogs);
   if (seenLogs.length < wanted) {
     // In a small window the logs open as tabs, so the button alone does not complete the step.
-    const text = seenLogs.length === 0 ? "" : statusTexts(t).logsSeen(seenLogs.length, wanted);
+    const text = seenLogs.length === 0 ? "" : statusTexts().logsSeen(seenLogs.length, wanted);
     return { state: "open", text, action: { kind: "openLogs" } };
   }
   const files = seenLogs
     .slice(0, enoughLogs)
     .map((log) => `${log.slice(0, -".log".length)}.storage`);
   const action = isOwnProgram ? null : ({ kind: "showVotes", files } as const);
-  return { state: "done", text: agreementText(progress, t), action };
+  return { state: "done", text: agreementText(progress), action };
 }
 
-function agreementText({ lags }: LabProgress, t: Translate): string {
-  if (lags === undefined) return statusTexts(t).logsDiffer();
-  return lags.length === 0 ? statusTexts(t).filesAgree() : statusTexts(t).behind(lags);
+function agreementText({ lags }: LabProgress): string {
+  if (lags === undefined) return statusTexts().logsDiffer();
+  return lags.length === 0 ? statusTexts().filesAgree() : statusTexts().behind(lags);
 }

@@ -1,4 +1,4 @@
-import { joinWithAnd, type Translate } from "../../../views/wording/index.ts";
+import { joinWithAnd } from "../../../views/wording/index.ts";
 import type { RequirementId } from "../marking/index.ts";
 import { lacksCatchUp } from "./catch-up.ts";
 import { areLogsWorthSeeing } from "./files-step-status.ts";
@@ -22,14 +22,10 @@ interface ListedStep {
 }
 
 /** `steps` are those of the list before the report, in its order. */
-export function handInStatus(
-  progress: LabProgress,
-  steps: readonly ListedStep[],
-  t: Translate,
-): HandIn {
+export function handInStatus(progress: LabProgress, steps: readonly ListedStep[]): HandIn {
   const { report } = progress;
   if (report === null) return { kind: "noReport", text: "" };
-  const stale = staleText(progress, report, t);
+  const stale = staleText(progress, report);
   if (stale !== undefined) return { kind: "stale", text: stale };
   const lacked = lackedRequirements(progress, report);
   // A broken rule that has no step of its own is shown at the step with the files.
@@ -41,20 +37,19 @@ export function handInStatus(
       isStillToDo(step, progress, report),
   );
   const lacks = [
-    ...(lacked.length + missing.length === 0 ? [] : missingStepTexts(progress, report, missing, t)),
-    ...inputTexts(report, t),
+    ...(lacked.length + missing.length === 0 ? [] : missingStepTexts(progress, report, missing)),
+    ...inputTexts(report),
   ];
   if (lacks.length > 0) {
     const earlier = report.isOfEarlierCluster
-      ? [t("Your saved report is about an earlier cluster.")]
+      ? ["Your saved report is about an earlier cluster."]
       : [];
     const text = [...earlier, ...lacks].join(" ");
     return { kind: "incomplete", text, ...(missing[0] && { missingStep: missing[0].id }) };
   }
-  if (!report.isOfEarlierCluster) return { kind: "ready", text: readyText(progress, report, t) };
-  const text = t(
-    "Your saved report is complete, but it is about an earlier cluster. You can still hand it in.",
-  );
+  if (!report.isOfEarlierCluster) return { kind: "ready", text: readyText(progress, report) };
+  const text =
+    "Your saved report is complete, but it is about an earlier cluster. You can still hand it in.";
   return { kind: "earlier", text };
 }
 
@@ -77,25 +72,20 @@ function isStillToDo(
 }
 
 /** Says that the report lacks work that the student has done. */
-function staleText(
-  progress: LabProgress,
-  report: ReportProgress,
-  t: Translate,
-): string | undefined {
+function staleText(progress: LabProgress, report: ReportProgress): string | undefined {
   const { requirements, catchUp } = progress;
   const earnsLess = report.points < sumOf(requirements, "points");
   if (earnsLess && hasTeachersTask(progress)) {
     const maxPoints = sumOf(requirements, "most");
-    return t("The report is out of date: it earns {0} of {1} points.", report.points, maxPoints);
+    return `The report is out of date: it earns ${report.points} of ${maxPoints} points.`;
   }
   const lacksWork =
     requirements.some(({ id, verdict }) => verdict === "met" && !report.met.includes(id)) ||
     (report.lacksCatchUp && catchUp === "caughtUp");
-  if (earnsLess || lacksWork)
-    return t("The report is out of date: it lacks work that you have done.");
+  if (earnsLess || lacksWork) return "The report is out of date: it lacks work that you have done.";
   return report.hasQuestions
     ? undefined
-    : t("Your task has a question that is not in the report yet.");
+    : "Your task has a question that is not in the report yet.";
 }
 
 function lackedRequirements(
@@ -117,47 +107,40 @@ function missingStepTexts(
   progress: LabProgress,
   report: ReportProgress,
   [first, ...others]: readonly ListedStep[],
-  t: Translate,
 ): readonly string[] {
   const maxPoints = sumOf(progress.requirements, "most");
   const points = hasTeachersTask(progress)
-    ? [t("So far the report earns {0} of {1} points.", report.points, maxPoints)]
+    ? [`So far the report earns ${report.points} of ${maxPoints} points.`]
     : [];
-  if (first === undefined) return [...points, t("The report does not show every step yet.")];
+  if (first === undefined) return [...points, "The report does not show every step yet."];
   return [
     others.length === 0
-      ? t("The report lacks the step “{0}”.", first.title)
-      : t("The report lacks {0} steps, starting with “{1}”.", others.length + 1, first.title),
+      ? `The report lacks the step “${first.title}”.`
+      : `The report lacks ${others.length + 1} steps, starting with “${first.title}”.`,
     ...points,
   ];
 }
 
 /** What the student still has to type or to confirm. */
-function inputTexts(
-  { hasName, unanswered, unconfirmed }: ReportProgress,
-  t: Translate,
-): readonly string[] {
-  const numbers = joinWithAnd(
-    unconfirmed.map(({ number }) => String(number)),
-    t,
-  );
+function inputTexts({ hasName, unanswered, unconfirmed }: ReportProgress): readonly string[] {
+  const numbers = joinWithAnd(unconfirmed.map(({ number }) => String(number)));
   return [
-    ...(hasName ? [] : [t("Your name is missing.")]),
-    ...(unanswered === 1 ? [t("1 question has no answer.")] : []),
-    ...(unanswered > 1 ? [t("{0} questions have no answer.", unanswered)] : []),
+    ...(hasName ? [] : ["Your name is missing."]),
+    ...(unanswered === 1 ? ["1 question has no answer."] : []),
+    ...(unanswered > 1 ? [`${unanswered} questions have no answer.`] : []),
     ...(unconfirmed.length === 1
-      ? [t("You wrote answer {0} about another cluster: change it, or keep it.", numbers)]
+      ? [`You wrote answer ${numbers} about another cluster: change it, or keep it.`]
       : []),
     ...(unconfirmed.length > 1
-      ? [t("You wrote answers {0} about another cluster: change them, or keep them.", numbers)]
+      ? [`You wrote answers ${numbers} about another cluster: change them, or keep them.`]
       : []),
   ];
 }
 
-function readyText(progress: LabProgress, { name }: ReportProgress, t: Translate): string {
-  if (!hasTeachersTask(progress)) return t("Hand in {0}.", name);
+function readyText(progress: LabProgress, { name }: ReportProgress): string {
+  if (!hasTeachersTask(progress)) return `Hand in ${name}.`;
   const maxPoints = sumOf(progress.requirements, "most");
   return progress.task.practice === undefined
-    ? t("Hand in {0}. It earns all {1} points for the run.", name, maxPoints)
-    : t("Hand in {0}. It earns all {1} points of this list.", name, maxPoints);
+    ? `Hand in ${name}. It earns all ${maxPoints} points for the run.`
+    : `Hand in ${name}. It earns all ${maxPoints} points of this list.`;
 }

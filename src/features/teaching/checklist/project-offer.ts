@@ -1,4 +1,3 @@
-import type { Translate } from "../../../views/wording/index.ts";
 import { startClusterAction, type ChecklistAction } from "./next-action.ts";
 import type { LabProgress, LabWindowState, ProjectKind } from "./progress.ts";
 
@@ -13,16 +12,15 @@ export function createProjectOffer(
   project: ProjectKind,
   progress: LabProgress,
   windowState: LabWindowState,
-  t: Translate,
 ): ProjectOffer {
   if (project === "ownNodes" && windowState.scripts !== undefined)
-    return scriptsOffer(progress, windowState, t);
+    return scriptsOffer(progress, windowState);
   if (project === "ownNodes") {
-    return { title: t("Your own nodes"), ...ownNodesOffer(windowState, t) };
+    return { title: "Your own nodes", ...ownNodesOffer(windowState) };
   }
   return {
-    title: t("Your Raft in Go"),
-    text: t("See which parts pass, and which bugs remain."),
+    title: "Your Raft in Go",
+    text: "See which parts pass, and which bugs remain.",
     actions: [{ kind: "checkLab" }, { kind: "recordTest" }],
   };
 }
@@ -31,38 +29,37 @@ export function createProjectOffer(
 function scriptsOffer(
   progress: LabProgress,
   { scripts, cluster, hasFinishedFiles = false }: LabWindowState,
-  t: Translate,
 ): ProjectOffer {
   const { hasBegun, logs, isRaftosAtFault } = progress;
   const title =
     scripts?.task === undefined
-      ? t("Your raftos scripts")
-      : t("Your raftos scripts, task {0}", scripts.task);
+      ? "Your raftos scripts"
+      : `Your raftos scripts, task ${scripts.task}`;
   if (!hasBegun && cluster === "none") {
     const start = startClusterAction(scripts);
-    if (!hasFinishedFiles) return { title, text: t("They run here unchanged."), actions: [start] };
-    const text = t("Run them here, or use the files of your earlier run.");
+    if (!hasFinishedFiles) return { title, text: "They run here unchanged.", actions: [start] };
+    const text = "Run them here, or use the files of your earlier run.";
     return { title, text, actions: [start, { kind: "reportFiles" }] };
   }
   const text = isRaftosAtFault
-    ? t("raftos itself broke a rule. That costs no points if the logs agree.")
+    ? "raftos itself broke a rule. That costs no points if the logs agree."
     : "";
   if (!hasBegun || cluster === "busy") return { title, text, actions: [] };
   if (cluster !== "none") return { title, text, actions: [{ kind: "showOutput" }] };
   return { title, text, actions: logs.length > 0 ? [{ kind: "showFiles" }] : [] };
 }
 
-function ownNodesOffer(
-  { cluster, isOwnProgram = false }: LabWindowState,
-  t: Translate,
-): Omit<ProjectOffer, "title"> {
+function ownNodesOffer({
+  cluster,
+  isOwnProgram = false,
+}: LabWindowState): Omit<ProjectOffer, "title"> {
   if (cluster === "none" || cluster === "busy") {
-    const text = t("Start them, and then test them with faults.");
+    const text = "Start them, and then test them with faults.";
     return { text, actions: cluster === "none" ? [{ kind: "startOwnNodes" }] : [] };
   }
-  if (!isOwnProgram) return { text: t("To start them, stop the cluster first."), actions: [] };
+  if (!isOwnProgram) return { text: "To start them, stop the cluster first.", actions: [] };
   return {
-    text: t("The test cuts links and crashes nodes. Then it stops them."),
+    text: "The test cuts links and crashes nodes. Then it stops them.",
     actions: [{ kind: cluster === "hidden" ? "backToCluster" : "testWithFaults" }],
   };
 }

@@ -1,5 +1,4 @@
 import { unreachable } from "../../../raft/index.ts";
-import type { Translate } from "../../../views/wording/index.ts";
 import { defaultTask, type RequirementId, type Task } from "../marking/index.ts";
 import { asksAboutCatchUp } from "./catch-up.ts";
 
@@ -29,78 +28,65 @@ export function isDoneOnPanel(id: LabStepId): boolean {
 }
 
 /** With nodes of the student's own program, no step asks for a catch-up. */
-export function labStepTitle(
-  id: LabStepId,
-  task: Task,
-  t: Translate,
-  isOwnProgram = false,
-): string {
+export function labStepTitle(id: LabStepId, task: Task, isOwnProgram = false): string {
   const { entries, practice } = task;
   switch (id) {
     case "tour":
-      return t("See how Raft works");
+      return "See how Raft works";
     case "leader":
-      return t("Elect a leader");
+      return "Elect a leader";
     case "crash":
-      return t("Crash the leader");
+      return "Crash the leader";
     case "majority":
-      return t("Lose and regain the majority");
+      return "Lose and regain the majority";
     case "partition":
-      return t("Partition the network, heal it");
+      return "Partition the network, heal it";
     case "entries":
       if (asksAboutCatchUp(task) && !isOwnProgram) {
         return entries === 1
-          ? t("Let a crashed node catch up")
-          : t("Store {0} entries, and let a crashed node catch up", entries);
+          ? "Let a crashed node catch up"
+          : `Store ${entries} entries, and let a crashed node catch up`;
       }
       return entries === 1
-        ? t("Store an entry on every node")
-        : t("Store {0} entries on every node", entries);
+        ? "Store an entry on every node"
+        : `Store ${entries} entries on every node`;
     case "agree":
-      return t("Compare the nodes' logs");
+      return "Compare the nodes' logs";
     case "rules":
-      return t("Check the rules of Raft");
+      return "Check the rules of Raft";
     case "practice":
-      if (practice?.puzzles.length === 0) return t("Answer the practice questions");
+      if (practice?.puzzles.length === 0) return "Answer the practice questions";
       return practice?.questions.length === 0
-        ? t("Solve the puzzles")
-        : t("Solve puzzles, answer questions");
+        ? "Solve the puzzles"
+        : "Solve puzzles, answer questions";
     case "report":
-      return t("Write the report");
+      return "Write the report";
     default:
       return unreachable(id);
   }
 }
 
 /** What the list says of the open step. It must be true before the step is done, and after. */
-export function labStepHint(id: LabStepId, hasLogFiles: boolean, t: Translate): string {
+export function labStepHint(id: LabStepId, hasLogFiles: boolean): string {
   switch (id) {
     case "tour":
-      return t("New to Raft? The tour is optional, and takes about seven minutes.");
+      return "New to Raft? The tour is optional, and takes about seven minutes.";
     case "leader":
-      return t("The nodes elect a leader within seconds. A leader is a square with a crown.");
+      return "The nodes elect a leader within seconds. A leader is a square with a crown.";
     case "crash":
-      return t(
-        "When the leader crashes, the other nodes elect a new one. Watch the term number go up.",
-      );
+      return "When the leader crashes, the other nodes elect a new one. Watch the term number go up.";
     case "majority":
-      return t(
-        "Crash nodes until no leader can be elected. Then restart nodes to get a leader back.",
-      );
+      return "Crash nodes until no leader can be elected. Then restart nodes to get a leader back.";
     case "partition":
-      return t("Cut the leader off from the other nodes. Then heal the network.");
+      return "Cut the leader off from the other nodes. Then heal the network.";
     case "entries":
-      return t(
-        "Submit an entry while one node is down. Then restart that node, and watch it catch up.",
-      );
+      return "Submit an entry while one node is down. Then restart that node, and watch it catch up.";
     case "agree":
       return hasLogFiles
-        ? t(
-            "Open the .log files, and find your entry in each. A node's .storage file has its term and vote.",
-          )
-        : t("Raft Lab compares the logs of your nodes.");
+        ? "Open the .log files, and find your entry in each. A node's .storage file has its term and vote."
+        : "Raft Lab compares the logs of your nodes.";
     case "rules":
-      return t("Raft Lab checks the rules while the nodes run.");
+      return "Raft Lab checks the rules while the nodes run.";
     case "practice":
     case "report":
       return "";
@@ -110,13 +96,11 @@ export function labStepHint(id: LabStepId, hasLogFiles: boolean, t: Translate): 
 }
 
 /** The hints that differ if the nodes are scripts of raftos. */
-export function raftosStepHint(id: LabStepId, t: Translate): string | undefined {
+export function raftosStepHint(id: LabStepId): string | undefined {
   if (id === "crash")
-    return t(
-      "Wait until Node Output names the leader. Then crash it, unless its script ends by itself.",
-    );
+    return "Wait until Node Output names the leader. Then crash it, unless its script ends by itself.";
   if (id === "entries")
-    return t("Only your scripts can write an entry: the leader must set a replicated value.");
+    return "Only your scripts can write an entry: the leader must set a replicated value.";
   return undefined;
 }
 

@@ -1,4 +1,3 @@
-import type { Translate } from "../../../views/wording/index.ts";
 import type { ChecklistAction } from "./next-action.ts";
 import type { ProjectOffer } from "./project-offer.ts";
 
@@ -16,23 +15,20 @@ export function needsTrust({ kind }: ChecklistAction): boolean {
  * In Restricted Mode, one button takes the place of all that need trust. `actions` are those of the list, with
  * the one that leads on first. Undefined if none needs trust.
  */
-export function workspaceTrustOffer(
-  actions: readonly ChecklistAction[],
-  t: Translate,
-): ProjectOffer | undefined {
+export function workspaceTrustOffer(actions: readonly ChecklistAction[]): ProjectOffer | undefined {
   const first = actions.find(needsTrust);
   if (first === undefined) return undefined;
   const start = starts.has(first.kind) ? first : null;
   return {
-    title: t("This workspace is not trusted yet"),
-    text: textFor(start, t),
+    title: "This workspace is not trusted yet",
+    text: textFor(start),
     actions: [{ kind: "manageTrust", start }, { kind: "startSimulation" }],
   };
 }
 
-function textFor(start: ChecklistAction | null, t: Translate): string {
-  if (start === null) return t("Your tests need your trust. The tour and a simulation do not.");
+function textFor(start: ChecklistAction | null): string {
+  if (start === null) return "Your tests need your trust. The tour and a simulation do not.";
   return start.kind === "start"
-    ? t("A cluster needs your trust. The tour and a simulation do not.")
-    : t("Your nodes need your trust. The tour and a simulation do not.");
+    ? "A cluster needs your trust. The tour and a simulation do not."
+    : "Your nodes need your trust. The tour and a simulation do not.";
 }

@@ -3,7 +3,6 @@ import { oneLine } from "../../../sources/node-files/node/index.ts";
 import { unreachable } from "../../../raft/index.ts";
 import { reportScorer } from "../checklist/node/index.ts";
 import { reportExtensions, writeReport, type ReportOutcome } from "../report/node/index.ts";
-import { createTranslator } from "../../../views/wording/index.ts";
 import { fail, formatReadError, UsageError } from "../../../hosts/cli/failure.ts";
 import { labFoldersBelow } from "../../../hosts/cli/folders.ts";
 import { refuseUnwritable } from "../../../hosts/cli/out-file.ts";
@@ -77,10 +76,9 @@ async function report(
     questions: set?.questions ?? [],
     practice: set?.practice,
     replaces: isForced,
-    strings: {},
   };
   const remarked = (remark: string) => terminal.err(`raft-lab: ${remark}\n`);
-  const score = reportScorer(createTranslator({}), set);
+  const score = reportScorer(set);
   const outcome = await writeReport(request, { remarked, score, ...(signal && { signal }) }).catch(
     (error: unknown) => {
       if (signal?.aborted !== true) throw error;

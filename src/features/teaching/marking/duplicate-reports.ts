@@ -1,5 +1,5 @@
 import { addToGroup, getOrInsert } from "../../../platform/index.ts";
-import { createTranslator, joinWithAnd } from "../../../views/wording/index.ts";
+import { joinWithAnd } from "../../../views/wording/index.ts";
 import { nameKey } from "../answers/index.ts";
 import type { FilledInReport, MarkedSubmission } from "./marked-submission.ts";
 import { uniqueSubmissionNames } from "./results/summary.ts";
@@ -27,7 +27,6 @@ const keysByPart: Readonly<Record<string, (report: FilledInReport) => string>> =
 
 /** Names the submissions into whose reports the same was typed. Their runs may differ, and no points change. */
 export function duplicateReportNotes(submissions: readonly MarkedSubmission[]): readonly string[] {
-  const t = createTranslator({});
   const people = uniqueSubmissionNames(submissions);
   const partsByPeople = new Map<string, Set<string>>();
   for (const [part, keyOf] of Object.entries(keysByPart)) {
@@ -38,11 +37,11 @@ export function duplicateReportNotes(submissions: readonly MarkedSubmission[]): 
     }
     for (const [key, group] of peopleByKey) {
       if (key !== "" && group.length > 1)
-        getOrInsert(partsByPeople, joinWithAnd(group, t), () => new Set()).add(part);
+        getOrInsert(partsByPeople, joinWithAnd(group), () => new Set()).add(part);
     }
   }
   return Array.from(
     partsByPeople,
-    ([names, parts]) => `The reports of ${names} have the same ${joinWithAnd([...parts], t)}.`,
+    ([names, parts]) => `The reports of ${names} have the same ${joinWithAnd([...parts])}.`,
   );
 }

@@ -1,5 +1,4 @@
 import { textOfUserFile } from "../../../cluster/index.ts";
-import type { Translate } from "../../../views/wording/index.ts";
 import {
   answersFileName,
   noAnswers,
@@ -44,7 +43,6 @@ export type AnswersChange = (answers: PracticeAnswers) => PracticeAnswers;
 export class AnswerStorage {
   readonly #backend: AnswerStorageBackend;
   readonly #fallback: FallbackStorageBackend;
-  readonly #t: Translate;
   readonly #warnings: StorageWarnings;
   #answers = noAnswers;
   #isNew = true;
@@ -57,12 +55,10 @@ export class AnswerStorage {
   constructor(
     backend: AnswerStorageBackend,
     fallback: FallbackStorageBackend,
-    t: Translate,
-    warnings = warningsOfFile(t),
+    warnings = warningsOfFile(),
   ) {
     this.#backend = backend;
     this.#fallback = fallback;
-    this.#t = t;
     this.#warnings = warnings;
   }
 
@@ -117,8 +113,7 @@ export class AnswerStorage {
       return this.#last.read;
     } catch (error) {
       this.#isNew = false;
-      const t = this.#t;
-      const problem = t("{0} cannot be read: {1}.", answersFileName, reasonOf(error));
+      const problem = `${answersFileName} cannot be read: ${reasonOf(error)}.`;
       return { kind: "unreadable", problem };
     }
   }
@@ -148,22 +143,15 @@ export class AnswerStorage {
   }
 }
 
-function warningsOfFile(t: Translate): StorageWarnings {
+function warningsOfFile(): StorageWarnings {
   return {
     unreadable: (problem) =>
-      t(
-        "{0} VS Code keeps your new answers, but they cannot be marked yet. They go into the file as soon as it can be read, or when you move it away.",
-        problem,
-      ),
+      `${problem} VS Code keeps your new answers, but they cannot be marked yet. They go into the file as soon as it can be read, or when you move it away.`,
     damaged: (damage) =>
-      t("{0} With your next answer, Raft Lab keeps a copy and rewrites the file.", damage),
-    copied: (copy) => t("{0} was damaged. The old file is kept as {1}.", answersFileName, copy),
+      `${damage} With your next answer, Raft Lab keeps a copy and rewrites the file.`,
+    copied: (copy) => `${answersFileName} was damaged. The old file is kept as ${copy}.`,
     unwritten: (reason) =>
-      t(
-        "{0} cannot be written: {1}. VS Code keeps your new answers, but they cannot be marked yet. They go into the file as soon as it can be written.",
-        answersFileName,
-        reason,
-      ),
+      `${answersFileName} cannot be written: ${reason}. VS Code keeps your new answers, but they cannot be marked yet. They go into the file as soon as it can be written.`,
   };
 }
 

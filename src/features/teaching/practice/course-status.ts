@@ -1,5 +1,4 @@
 import { invariant, unreachable } from "../../../raft/index.ts";
-import type { Translate } from "../../../views/wording/index.ts";
 import type { PracticeAnswers, PracticeTask } from "../answers/index.ts";
 import { builtInLevel, isPuzzleId, type Level } from "../puzzles/index.ts";
 import type { QuestionKind } from "../questions/index.ts";
@@ -107,9 +106,9 @@ export class CourseStatus {
     return { earned: this.#rightOf(kind), needed: rightAnswersNeeded(kind, this.environment.task) };
   }
 
-  tally(kind: QuestionKind, t: Translate): string {
+  tally(kind: QuestionKind): string {
     const { earned, needed } = this.progressIn(kind);
-    return t("{0} of {1} right", earned, needed);
+    return `${earned} of ${needed} right`;
   }
 
   /** The points that the task gives for an item which it asks for. */

@@ -1,4 +1,3 @@
-import type { Translate } from "../../../views/wording/index.ts";
 import type { PuzzleId } from "../puzzles/index.ts";
 import type { QuestionKind } from "../questions/index.ts";
 import type { LessonId } from "./lessons.ts";
@@ -12,7 +11,7 @@ export type CourseItem = CourseExercise | { readonly kind: "lesson"; readonly id
 
 export interface CourseChapter {
   readonly id: string;
-  readonly title: (t: Translate) => string;
+  readonly title: () => string;
   /** `lesson` explains an exercise. */
   readonly items: readonly (CourseItem & { readonly lesson?: LessonId })[];
 }
@@ -21,7 +20,7 @@ export interface CourseChapter {
 export const courseChapters: readonly CourseChapter[] = [
   {
     id: "elections",
-    title: (t) => t("Elections"),
+    title: () => "Elections",
     items: [
       lesson("tour"),
       lesson("leader-election"),
@@ -35,7 +34,7 @@ export const courseChapters: readonly CourseChapter[] = [
   },
   {
     id: "replication",
-    title: (t) => t("Replication"),
+    title: () => "Replication",
     items: [
       lesson("heartbeats"),
       lesson("log-replication"),
@@ -48,7 +47,7 @@ export const courseChapters: readonly CourseChapter[] = [
   },
   {
     id: "new-leader",
-    title: (t) => t("A New Leader"),
+    title: () => "A New Leader",
     items: [
       questions("election", "leader-election"),
       puzzle("empty-handed-leader", "leader-election"),
@@ -60,7 +59,7 @@ export const courseChapters: readonly CourseChapter[] = [
   },
   {
     id: "repair",
-    title: (t) => t("Repairing Logs"),
+    title: () => "Repairing Logs",
     items: [
       lesson("conflicting-logs"),
       questions("reply", "conflicting-logs"),
@@ -73,7 +72,7 @@ export const courseChapters: readonly CourseChapter[] = [
   },
   {
     id: "safety",
-    title: (t) => t("What Is Safe"),
+    title: () => "What Is Safe",
     items: [
       lesson("reads"),
       puzzle("stale-read", "reads"),

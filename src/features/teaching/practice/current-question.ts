@@ -1,5 +1,4 @@
 import type { QuestionScreen, ShownQuestionPart } from "../pages/practice/index.ts";
-import type { Translate } from "../../../views/wording/index.ts";
 import {
   nameKey,
   nextQuestionNumber,
@@ -28,21 +27,17 @@ export class CurrentQuestion {
   readonly #name: string;
 
   /** The question that the student has left half answered, or else the next one. */
-  static of(kind: QuestionKind, answers: PracticeAnswers, t: Translate): CurrentQuestion {
+  static of(kind: QuestionKind, answers: PracticeAnswers): CurrentQuestion {
     const last = answers.questions.get(kind)?.at(-1);
-    const begun = last && new CurrentQuestion(kind, last, t);
+    const begun = last && new CurrentQuestion(kind, last);
     if (begun !== undefined && !begun.isAnsweredIn(answers)) return begun;
     const number = nextQuestionNumber(answers, kind);
-    return new CurrentQuestion(kind, { number, name: answers.name }, t);
+    return new CurrentQuestion(kind, { number, name: answers.name });
   }
 
-  private constructor(
-    kind: QuestionKind,
-    { number, name }: Omit<GivenAnswer, "picks">,
-    t: Translate,
-  ) {
+  private constructor(kind: QuestionKind, { number, name }: Omit<GivenAnswer, "picks">) {
     this.kind = kind;
-    this.question = generateQuestion(kind, questionSeed(name, kind, number), t);
+    this.question = generateQuestion(kind, questionSeed(name, kind, number));
     this.#number = number;
     this.#name = name;
   }
@@ -77,7 +72,7 @@ export class CurrentQuestion {
     return mergedAnswers(answers, withAnswer(noAnswers, this.kind, answer));
   }
 
-  screen(status: CourseStatus, t: Translate): QuestionScreen {
+  screen(status: CourseStatus): QuestionScreen {
     const { answers } = status;
     const { situation, board, parts } = this.question;
     const picks = this.#picksIn(answers);
@@ -89,7 +84,7 @@ export class CurrentQuestion {
       return { prompt, picks: howMany, options, marked, outcome };
     });
     const isRight = this.isAnsweredIn(answers) ? isRightAnswer(this.question, picks) : null;
-    const title = questionTitleOf(this.kind, t);
+    const title = questionTitleOf(this.kind);
     const progress = status.progressIn(this.kind);
     const partCount = picks.length === 0 ? null : parts.length;
     return {

@@ -1,5 +1,4 @@
 import { unreachable } from "../../../raft/index.ts";
-import type { Translate } from "../../../views/wording/index.ts";
 import { questionTitleOf } from "../questions/index.ts";
 import { courseChapters, isSameItem, type CourseItem } from "./course.ts";
 import { lessonTitle, type LessonId } from "./lessons.ts";
@@ -30,20 +29,20 @@ export type PracticeCommandArgument =
   | { readonly showsMistake: true };
 
 /** The teacher's task, if there is one, and then the chapters. */
-export function courseOutlineOf(status: CourseStatus, t: Translate): readonly OutlineRow[] {
+export function courseOutlineOf(status: CourseStatus): readonly OutlineRow[] {
   const { asked, firstOpen } = status;
   const ofChapters = courseChapters.map(({ id, title, items }) => {
     const done = items.filter((item) => status.isDone(item)).length;
     const isOpen = asked.length === 0 && items.some((item) => isSameItem(item, firstOpen));
-    const children = items.map((item) => itemRow(id, item, status, t));
+    const children = items.map((item) => itemRow(id, item, status));
     return {
-      ...groupRow(id, title(t), done === items.length, children),
-      description: t("{0} of {1}", done, items.length),
-      ...tooltipOf(t("{0}: {1} of {2} done", title(t), done, items.length)),
+      ...groupRow(id, title(), done === items.length, children),
+      description: `${done} of ${items.length}`,
+      ...tooltipOf(`${title()}: ${done} of ${items.length} done`),
       isOpen,
     };
   });
-  return [...mistakeRows(status, t), ...taskRows(status, t), ...ofChapters];
+  return [...mistakeRows(status), ...taskRows(status), ...ofChapters];
 }
 
 /** The first row that opens an item. */
@@ -53,14 +52,14 @@ export function rowOfItem(rows: readonly OutlineRow[], item: CourseItem): Outlin
   )[0];
 }
 
-export function itemTitle(item: CourseItem, status: CourseStatus, t: Translate): string {
+export function itemTitle(item: CourseItem, status: CourseStatus): string {
   switch (item.kind) {
     case "lesson":
-      return lessonTitle(item.id, t);
+      return lessonTitle(item.id);
     case "puzzle":
       return status.level(item.id)?.title ?? item.id;
     case "questions":
-      return questionTitleOf(item.id, t);
+      return questionTitleOf(item.id);
     default:
       return unreachable(item);
   }
@@ -71,16 +70,13 @@ const doneIcon = { id: "pass-filled", colour: "testing.iconPassed" };
 const kindIcons = { lesson: "play-circle", puzzle: "extensions", questions: "question" };
 const leaf = { isOpen: false, children: [] };
 
-function mistakeRows(
-  { environment: { mistake } }: CourseStatus,
-  t: Translate,
-): readonly OutlineRow[] {
+function mistakeRows({ environment: { mistake } }: CourseStatus): readonly OutlineRow[] {
   if (mistake === null) return [];
   return [
     {
       ...leaf,
       key: "mistake",
-      label: t("The task has a mistake"),
+      label: "The task has a mistake",
       description: mistake,
       ...tooltipOf(mistake),
       icon: { id: "warning", colour: "list.warningForeground" },
@@ -89,18 +85,17 @@ function mistakeRows(
   ];
 }
 
-function taskRows(status: CourseStatus, t: Translate): readonly OutlineRow[] {
+function taskRows(status: CourseStatus): readonly OutlineRow[] {
   const { asked, answers } = status;
   if (asked.length === 0) return [];
   const points = asked.reduce((sum, item) => sum + status.pointsFor(item), 0);
   const maxPoints = asked.reduce((sum, item) => sum + status.maxPointsFor(item), 0);
   const children = [
-    ...asked.map((item) => itemRow(taskKey, item, status, t)),
-    ...(answers.name === "" ? [] : [nameRow(answers.name, t)]),
+    ...asked.map((item) => itemRow(taskKey, item, status)),
+    ...(answers.name === "" ? [] : [nameRow(answers.name)]),
   ];
-  const description =
-    maxPoints === 1 ? t("{0} of 1 point", points) : t("{0} of {1} points", points, maxPoints);
-  const title = t("Your Task");
+  const description = maxPoints === 1 ? `${points} of 1 point` : `${points} of ${maxPoints} points`;
+  const title = "Your Task";
   return [
     {
       ...groupRow(taskKey, title, status.isTaskDone, children),
@@ -111,13 +106,13 @@ function taskRows(status: CourseStatus, t: Translate): readonly OutlineRow[] {
   ];
 }
 
-function nameRow(name: string, t: Translate): OutlineRow {
+function nameRow(name: string): OutlineRow {
   return {
     ...leaf,
     key: "name",
     label: name,
-    description: t("Change…"),
-    ...tooltipOf(t("Your questions are generated from the name {0}. Click to correct it.", name)),
+    description: "Change…",
+    ...tooltipOf(`Your questions are generated from the name ${name}. Click to correct it.`),
     icon: { id: "account", colour: null },
     argument: { changesName: true },
   };
@@ -134,11 +129,11 @@ function groupRow(key: string, label: string, isDone: boolean, children: readonl
  */
 const lettersInRow = 24;
 
-function itemRow(parent: string, item: CourseItem, status: CourseStatus, t: Translate): OutlineRow {
-  const label = itemTitle(item, status, t);
+function itemRow(parent: string, item: CourseItem, status: CourseStatus): OutlineRow {
+  const label = itemTitle(item, status);
   const isDone = status.isDone(item);
-  const { kind, state, about } = formatItemStatus(item, status, t);
-  const points = parent === taskKey ? pointsText(item, status, t) : null;
+  const { kind, state, about } = formatItemStatus(item, status);
+  const points = parent === taskKey ? pointsText(item, status) : null;
   const summary = [kind, state, ...(points === null ? [] : [points])].join(", ");
   // A narrow side bar cuts off the end of a row, so the score comes first.
   const hasScore = points !== null || (item.kind === "questions" && !isDone);
@@ -157,30 +152,30 @@ function itemRow(parent: string, item: CourseItem, status: CourseStatus, t: Tran
   };
 }
 
-function formatItemStatus(item: CourseItem, status: CourseStatus, t: Translate) {
+function formatItemStatus(item: CourseItem, status: CourseStatus) {
   const isDone = status.isDone(item);
   switch (item.kind) {
     case "lesson": {
-      const about = t("It plays on the cluster panel, and is done when it has played to its end.");
-      return { kind: t("lesson"), state: isDone ? t("watched") : t("not watched"), about };
+      const about = "It plays on the cluster panel, and is done when it has played to its end.";
+      return { kind: "lesson", state: isDone ? "watched" : "not watched", about };
     }
     case "puzzle": {
       const about = status.level(item.id)?.puzzle.goal ?? "";
-      return { kind: t("puzzle"), state: isDone ? t("solved") : t("not solved"), about };
+      return { kind: "puzzle", state: isDone ? "solved" : "not solved", about };
     }
     case "questions": {
-      const about = t("A wrong answer costs nothing, and you get a new question.");
-      return { kind: t("questions"), state: status.tally(item.id, t), about };
+      const about = "A wrong answer costs nothing, and you get a new question.";
+      return { kind: "questions", state: status.tally(item.id), about };
     }
     default:
       return unreachable(item);
   }
 }
 
-function pointsText(item: CourseItem, status: CourseStatus, t: Translate): string {
+function pointsText(item: CourseItem, status: CourseStatus): string {
   const [points, maxPoints] = [status.pointsFor(item), status.maxPointsFor(item)];
-  if (points > 0 && points < maxPoints) return t("{0} of {1} points", points, maxPoints);
-  return maxPoints === 1 ? t("1 point") : t("{0} points", maxPoints);
+  if (points > 0 && points < maxPoints) return `${points} of ${maxPoints} points`;
+  return maxPoints === 1 ? "1 point" : `${maxPoints} points`;
 }
 
 function tooltipOf(text: string): Pick<OutlineRow, "tooltip" | "accessibleLabel"> {

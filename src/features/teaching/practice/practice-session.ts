@@ -1,7 +1,6 @@
 import { runInTimeSlices } from "../../../platform/index.ts";
 import { invariant, unreachable } from "../../../raft/index.ts";
 import type { Film, PracticeScreen, PracticeAction } from "../pages/practice/index.ts";
-import type { Translate } from "../../../views/wording/index.ts";
 import { noAnswers, withSolution } from "../answers/index.ts";
 import { isPuzzleId, PuzzleAttempt, puzzleIds, type Level } from "../puzzles/index.ts";
 import type { QuestionKind } from "../questions/index.ts";
@@ -15,7 +14,6 @@ import { CurrentQuestion } from "./current-question.ts";
 import type { CourseStatus, PracticeEnvironment } from "./course-status.ts";
 
 export interface PracticeOptions {
-  readonly t: Translate;
   /** The answers of a user who follows no course. */
   readonly ownStorage: AnswerStorage;
   /** True if students hand in a download. A finished task then leads to that, and not on through the course. */
@@ -213,9 +211,7 @@ export class PracticeSession {
     if (exercise.kind === "questions") {
       const { answers } = this.#storage;
       const last = this.#asked.get(exercise.id);
-      const asked = last?.fits(answers)
-        ? last
-        : CurrentQuestion.of(exercise.id, answers, this.#options.t);
+      const asked = last?.fits(answers) ? last : CurrentQuestion.of(exercise.id, answers);
       this.#asked.set(exercise.id, asked);
       return { kind: "questions", asked };
     }
@@ -229,7 +225,7 @@ export class PracticeSession {
   }
 
   #newPlay(level: Level): OpenPuzzle {
-    return { level, attempt: new PuzzleAttempt(level, this.#options.t) };
+    return { level, attempt: new PuzzleAttempt(level) };
   }
 
   async #show(shown: OpenExercise): Promise<void> {
@@ -333,7 +329,6 @@ export class PracticeSession {
   }
 
   #screenOf(shown: OpenExercise): PracticeScreen {
-    const { t } = this.#options;
     const status = this.#status;
     const exercise = shown.kind === "file" ? undefined : exerciseOf(shown);
     const lesson = exercise && lessonFor(exercise);
@@ -341,12 +336,12 @@ export class PracticeSession {
     const next = exercise && !offersDownload ? status.after(exercise) : undefined;
     return {
       turn: this.#turn,
-      coursePosition: shown.kind === "file" ? shown.name : coursePositionText(exerciseOf(shown), t),
-      lesson: lesson === undefined ? null : lessonTitle(lesson, t),
-      next: next === undefined ? null : itemTitle(next, status, t),
+      coursePosition: shown.kind === "file" ? shown.name : coursePositionText(exerciseOf(shown)),
+      lesson: lesson === undefined ? null : lessonTitle(lesson),
+      next: next === undefined ? null : itemTitle(next, status),
       offersDownload,
       warning: this.#storage.warning ?? status.environment.mistake,
-      exercise: shown.kind === "questions" ? shown.asked.screen(status, t) : shown.attempt.screen,
+      exercise: shown.kind === "questions" ? shown.asked.screen(status) : shown.attempt.screen,
       film: this.#film,
     };
   }
@@ -364,14 +359,9 @@ function isSameScreen(one: PracticeScreen, other: PracticeScreen | null): boolea
   return other !== null && one.film === other.film && textOf(one) === textOf(other);
 }
 
-function coursePositionText(exercise: CourseExercise, t: Translate): string {
-  const chapter = chapterOf(exercise)?.title(t) ?? t("Your Task");
-  if (exercise.kind === "questions") return t("{0} · Questions", chapter);
-  if (!isPuzzleId(exercise.id)) return t("{0} · Puzzle", chapter);
-  return t(
-    "{0} · Puzzle {1} of {2}",
-    chapter,
-    puzzleIds.indexOf(exercise.id) + 1,
-    puzzleIds.length,
-  );
+function coursePositionText(exercise: CourseExercise): string {
+  const chapter = chapterOf(exercise)?.title() ?? "Your Task";
+  if (exercise.kind === "questions") return `${chapter} · Questions`;
+  if (!isPuzzleId(exercise.id)) return `${chapter} · Puzzle`;
+  return `${chapter} · Puzzle ${puzzleIds.indexOf(exercise.id) + 1} of ${puzzleIds.length}`;
 }

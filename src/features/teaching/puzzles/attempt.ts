@@ -1,7 +1,7 @@
 import { runInTimeSlices } from "../../../platform/index.ts";
 import { Game, serializeMove } from "../../../sources/scenario/index.ts";
 import type { Film, PuzzleScreen } from "../pages/practice/index.ts";
-import type { CitedSentence, Translate } from "../../../views/wording/index.ts";
+import type { CitedSentence } from "../../../views/wording/index.ts";
 import { createBoardFrame, describeWin, lastMoveText, listMoveOffers } from "../board/index.ts";
 import { explainDeadEnd } from "./dead-end.ts";
 import { describeIgnoredRules } from "./ignored-rules.ts";
@@ -11,15 +11,13 @@ import { ruleRestoredFilm } from "./rule-restored-film.ts";
 /** A player at work on one puzzle. What plays many moves does so in slices: await it before the next call. */
 export class PuzzleAttempt {
   readonly #level: Level;
-  readonly #t: Translate;
   #game: Game;
   /** The moves so far, in words. */
   #made: readonly string[] = [];
   #hints = 0;
 
-  constructor(level: Level, t: Translate) {
+  constructor(level: Level) {
     this.#level = level;
-    this.#t = t;
     this.#game = new Game(level, { isQuick: true });
   }
 
@@ -33,9 +31,9 @@ export class PuzzleAttempt {
   }
 
   get screen(): PuzzleScreen {
-    const [game, t] = [this.#game, this.#t];
+    const [game] = [this.#game];
     const { title, shows, ignoring, puzzle } = this.#level;
-    const win = describeWin(game, t);
+    const win = describeWin(game);
     // A file without a line `shows` has its goal in that place.
     const lesson: readonly CitedSentence[] =
       shows === puzzle.goal ? [] : [{ text: shows, section: "" }];
@@ -44,23 +42,23 @@ export class PuzzleAttempt {
       title,
       story: puzzle.story,
       goal: puzzle.goal,
-      without: ignoring.length === 0 ? null : describeIgnoredRules(ignoring, t),
-      frame: createBoardFrame(game, t),
+      without: ignoring.length === 0 ? null : describeIgnoredRules(ignoring),
+      frame: createBoardFrame(game),
       made: this.#made,
-      offers: listMoveOffers(game, t),
+      offers: listMoveOffers(game),
       hasWideMoves: puzzle.allowed.some(({ kind }) => ["submit", "read", "sync"].includes(kind)),
       hints: puzzle.hints.slice(0, this.#hints),
       hintsLeft: puzzle.hints.length - this.#hints,
       shortest: puzzle.solution.length,
       win: win && [...win, ...lesson],
-      deadEnd: explainDeadEnd(game, t),
+      deadEnd: explainDeadEnd(game),
     };
   }
 
   /** False if the line is no possible move. Nothing changes then. */
   move(line: string): boolean {
     if (this.#game.play(line) !== undefined) return false;
-    this.#made = [...this.#made, lastMoveText(this.#game, this.#t)];
+    this.#made = [...this.#made, lastMoveText(this.#game)];
     return true;
   }
 
@@ -87,12 +85,12 @@ export class PuzzleAttempt {
   /** The player's moves with the rule back in. Null before a win, and if the puzzle keeps every rule. */
   async ruleRestoredFilm(): Promise<Film | null> {
     if (!this.isWon || this.#level.ignoring.length === 0) return null;
-    return await runInTimeSlices(ruleRestoredFilm(this.#level, this.lines, this.#t));
+    return await runInTimeSlices(ruleRestoredFilm(this.#level, this.lines));
   }
 
   /** Null if the file has no solution, or one that does not win. */
   solutionFilm(): Promise<Film | null> {
-    return runInTimeSlices(solutionFilm(this.#level, this.#t));
+    return runInTimeSlices(solutionFilm(this.#level));
   }
 
   /** The attempt changes only in the last step, so its screen is never one from the middle. */
@@ -102,7 +100,7 @@ export class PuzzleAttempt {
     for (const line of lines) {
       yield;
       if (game.play(line) !== undefined) break;
-      made.push(lastMoveText(game, this.#t));
+      made.push(lastMoveText(game));
     }
     this.#game = game;
     this.#made = made;
@@ -110,14 +108,14 @@ export class PuzzleAttempt {
 }
 
 /** Plays the solution in the puzzle's file. Null if there is none, or if it does not win. */
-function* solutionFilm(level: Level, t: Translate): Generator<void, Film | null> {
+function* solutionFilm(level: Level): Generator<void, Film | null> {
   const game = new Game(level, { isQuick: true });
-  const frames = [createBoardFrame(game, t)];
+  const frames = [createBoardFrame(game)];
   for (const { move } of level.puzzle.solution) {
     yield;
     if (game.make(move) !== undefined) return null;
-    frames.push(createBoardFrame(game, t));
+    frames.push(createBoardFrame(game));
   }
-  const conclusion = describeWin(game, t);
-  return conclusion && { title: t("The shortest solution that we know"), frames, conclusion };
+  const conclusion = describeWin(game);
+  return conclusion && { title: "The shortest solution that we know", frames, conclusion };
 }

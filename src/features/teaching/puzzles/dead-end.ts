@@ -5,25 +5,25 @@ import {
   type GameNode,
   type WinCondition,
 } from "../../../sources/scenario/index.ts";
-import type { Translate } from "../../../views/wording/index.ts";
 import { formatShortCommand } from "../../../views/wording/narrator/index.ts";
 
 // Each reason here is a proof that no moves can win. In doubt the goal counts as within reach, so silence
 // does not mean that the puzzle can still be won.
 
 /** Why the goal can no longer be reached. Null unless that is certain. */
-export function explainDeadEnd(game: Game, t: Translate): string | null {
+export function explainDeadEnd(game: Game): string | null {
   if (game.isWon) return null;
-  const [reason = game.moves().length === 0 ? t("No move is left.") : undefined] =
-    game.unmet.flatMap((condition) => reasonAgainst(condition, game, t) ?? []);
-  return reason === undefined ? null : t("{0} Undo some moves, or start over.", reason);
+  const [reason = game.moves().length === 0 ? "No move is left." : undefined] = game.unmet.flatMap(
+    (condition) => reasonAgainst(condition, game) ?? [],
+  );
+  return reason === undefined ? null : `${reason} Undo some moves, or start over.`;
 }
 
-function reasonAgainst(condition: WinCondition, game: Game, t: Translate): string | undefined {
+function reasonAgainst(condition: WinCondition, game: Game): string | undefined {
   switch (condition.kind) {
     case "twoLeaders":
       return condition.terms === "one" && !canShareTerm(game)
-        ? t("From here, no two nodes can win the same term.")
+        ? "From here, no two nodes can win the same term."
         : undefined;
     case "confirmedLost":
     case "confirmedOverwritten": {
@@ -36,16 +36,13 @@ function reasonAgainst(condition: WinCondition, game: Game, t: Translate): strin
       if (isWaiting && twoLeaderRules.some((rule) => leavesOut(game, rule))) return undefined;
       if (game.requests.some(({ answer }) => answer?.kind === "committed")) return undefined;
       return commands.every((command) => isGone(command, game))
-        ? goneText(commands.at(-1), t)
+        ? goneText(commands.at(-1))
         : undefined;
     }
     case "holds": {
       const { expectation } = condition;
       const needed = expectation.kind === "applied" ? expectation.commands : [];
-      return goneText(
-        needed.find((command) => isGone(command, game)),
-        t,
-      );
+      return goneText(needed.find((command) => isGone(command, game)));
     }
     default:
       return undefined;
@@ -59,12 +56,9 @@ const twoLeaderRules: readonly RuleId[] = [
   "save-before-answering",
 ];
 
-function goneText(command: string | undefined, t: Translate): string | undefined {
+function goneText(command: string | undefined): string | undefined {
   if (command === undefined) return undefined;
-  return t(
-    "The goal needs {0}, but it is in no log and in no message, and it cannot be submitted any more.",
-    formatShortCommand(command),
-  );
+  return `The goal needs ${formatShortCommand(command)}, but it is in no log and in no message, and it cannot be submitted any more.`;
 }
 
 /** Whether the command was never committed, is nowhere now, and cannot come back. */

@@ -1,7 +1,6 @@
 import type { RuleId } from "../../../raft/index.ts";
 import { Game, logHolds, type GameTurn } from "../../../sources/scenario/index.ts";
 import type { Board } from "../pages/practice/index.ts";
-import type { Translate } from "../../../views/wording/index.ts";
 import { createBoard, findGoalEntries, isRuleBroken, type GoalEntry } from "../board/index.ts";
 import { findRuleDifferences, type RuleDifference } from "./rule-differences.ts";
 import type { Level } from "./level.ts";
@@ -23,14 +22,11 @@ export function* findDecisiveDivergence(
   level: Level,
   won: Game,
   turns: readonly GameTurn[],
-  t: Translate,
 ): Generator<void, Divergence | undefined> {
-  const divergences = yield* divergencesOf(
-    level,
-    turns,
-    { ignoring: [], goalEntries: findGoalEntries(won) },
-    t,
-  );
+  const divergences = yield* divergencesOf(level, turns, {
+    ignoring: [],
+    goalEntries: findGoalEntries(won),
+  });
   if (divergences[0]?.moves === 0) return divergences[0];
   let needed = turns;
   for (const divergence of divergences.filter(({ isSuspect }) => isSuspect).slice(0, maxTrials)) {
@@ -46,18 +42,15 @@ export function* rulesAffectingMove(
   moves: number,
   level: Level,
   turns: readonly GameTurn[],
-  t: Translate,
 ): Generator<void, readonly RuleId[]> {
   if (level.ignoring.length === 1) return level.ignoring;
   const acting: RuleId[] = [];
   for (const rule of level.ignoring) {
     const ignoring = level.ignoring.filter((each) => each !== rule);
-    const divergences = yield* divergencesOf(
-      level,
-      turns.slice(0, moves),
-      { ignoring, goalEntries: [] },
-      t,
-    );
+    const divergences = yield* divergencesOf(level, turns.slice(0, moves), {
+      ignoring,
+      goalEntries: [],
+    });
     if (divergences.at(-1)?.moves === moves) acting.push(rule);
   }
   return acting.length > 0 ? acting : level.ignoring;
@@ -71,25 +64,24 @@ function* divergencesOf(
     ignoring,
     goalEntries,
   }: { readonly ignoring: readonly RuleId[]; readonly goalEntries: readonly GoalEntry[] },
-  t: Translate,
 ): Generator<void, readonly Divergence[]> {
   yield;
   const without = new Game(level, { isQuick: true });
   yield;
   const kept = new Game(level, { ignoring, isQuick: true });
   const divergences: Divergence[] = [];
-  let last = { without: createBoard(without, t), kept: createBoard(kept, t) };
-  const ofScene = findRuleDifferences({ ...last, before: last.without }, t);
+  let last = { without: createBoard(without), kept: createBoard(kept) };
+  const ofScene = findRuleDifferences({ ...last, before: last.without });
   if (ofScene.length > 0) divergences.push({ moves: 0, differences: ofScene, isSuspect: true });
   for (const [at, turn] of turns.entries()) {
     yield;
     repeatTurn(turn, without);
     const isPossible = repeatTurn(turn, kept);
-    const now = { without: createBoard(without, t), kept: createBoard(kept, t) };
-    const differences = isPossible ? findRuleDifferences(changesOf(last, now), t) : [];
+    const now = { without: createBoard(without), kept: createBoard(kept) };
+    const differences = isPossible ? findRuleDifferences(changesOf(last, now)) : [];
     last = now;
     if (differences.length === 0) continue;
-    const isSuspect = isRuleBroken(without, t) && !isOtherCommit(differences, without, goalEntries);
+    const isSuspect = isRuleBroken(without) && !isOtherCommit(differences, without, goalEntries);
     divergences.push({ moves: at + 1, differences, isSuspect });
   }
   return divergences;

@@ -1,15 +1,15 @@
 import { rules, type RuleId } from "../../../raft/index.ts";
-import type { CitedSentence, Translate } from "../../../views/wording/index.ts";
+import type { CitedSentence } from "../../../views/wording/index.ts";
 
 /** What the nodes do in place of these rules, with the rules' sections of the paper. */
-export function describeIgnoredRules(ids: readonly RuleId[], t: Translate): CitedSentence {
-  return cited(ids, ({ id }) => instead[id](t));
+export function describeIgnoredRules(ids: readonly RuleId[]): CitedSentence {
+  return cited(ids, ({ id }) => instead[id]());
 }
 
 /** What these rules say. */
-export function quotedRules(ids: readonly RuleId[], t: Translate): CitedSentence {
+export function quotedRules(ids: readonly RuleId[]): CitedSentence {
   const { text, section } = cited(ids, ({ says }) => says);
-  return { text: t("The rule: {0}", text), section };
+  return { text: `The rule: ${text}`, section };
 }
 
 function cited(
@@ -23,43 +23,36 @@ function cited(
   };
 }
 
-const instead: Record<RuleId, (t: Translate) => string> = {
-  "one-vote-per-term": (t) => t("Here a node may vote for several candidates in one term."),
-  "majority-elects": (t) =>
-    t("Here a candidate becomes leader at once, without a majority of the votes."),
-  "random-timeouts": (t) => t("Here all nodes have the same election timeout."),
-  "up-to-date-log": (t) =>
-    t("Here a node votes for a candidate even if the candidate's log is behind its own."),
-  "old-terms-are-refused": (t) =>
-    t("Here a node accepts entries from the leader of an older term."),
-  "newer-terms-are-adopted": (t) => t("Here a node ignores every message from a newer term."),
-  "previous-entry-matches": (t) =>
-    t(
-      "Here a follower accepts new entries even if its entry just before them is from a different term than the leader's.",
-    ),
-  "conflicts-are-replaced": (t) =>
-    t("Here a follower keeps an entry that conflicts with the leader's."),
-  "only-conflicts-truncate": (t) =>
-    t(
-      "Here a follower deletes everything after the entries of a request, even if nothing conflicts.",
-    ),
-  "majority-commits": (t) => t("Here a leader commits an entry as soon as it is on its own disk."),
-  "own-term-commits": (t) =>
-    t(
-      "Here a leader commits any entry that it has counted on a majority, even one from an earlier term.",
-    ),
-  "save-before-answering": (t) =>
-    t("Here a node replies at once, before its disk has saved its term, its vote and its log."),
-  "no-op-first": (t) => t("Here a new leader appends nothing until a client submits a command."),
-  "both-configurations-agree": (t) =>
-    t("Here the members change in one step, without a majority of the old members."),
-  "who-has-left-is-ignored": (t) =>
-    t("Here a node heeds vote requests even from nodes that were removed."),
-  "old-snapshots-are-ignored": (t) =>
-    t("Here a node installs a snapshot even if it has already committed more."),
-  "reads-confirm-the-leader": (t) =>
-    t("Here a leader answers a read without checking that it is still the leader."),
-  "reads-wait-for-own-term": (t) =>
-    t("Here a new leader answers reads before it has committed an entry of its own term."),
-  "repeated-once": (t) => t("Here a command is applied again when its client retries it."),
+const instead: Record<RuleId, () => string> = {
+  "one-vote-per-term": () => "Here a node may vote for several candidates in one term.",
+  "majority-elects": () =>
+    "Here a candidate becomes leader at once, without a majority of the votes.",
+  "random-timeouts": () => "Here all nodes have the same election timeout.",
+  "up-to-date-log": () =>
+    "Here a node votes for a candidate even if the candidate's log is behind its own.",
+  "old-terms-are-refused": () => "Here a node accepts entries from the leader of an older term.",
+  "newer-terms-are-adopted": () => "Here a node ignores every message from a newer term.",
+  "previous-entry-matches": () =>
+    "Here a follower accepts new entries even if its entry just before them is from a different term than the leader's.",
+  "conflicts-are-replaced": () =>
+    "Here a follower keeps an entry that conflicts with the leader's.",
+  "only-conflicts-truncate": () =>
+    "Here a follower deletes everything after the entries of a request, even if nothing conflicts.",
+  "majority-commits": () => "Here a leader commits an entry as soon as it is on its own disk.",
+  "own-term-commits": () =>
+    "Here a leader commits any entry that it has counted on a majority, even one from an earlier term.",
+  "save-before-answering": () =>
+    "Here a node replies at once, before its disk has saved its term, its vote and its log.",
+  "no-op-first": () => "Here a new leader appends nothing until a client submits a command.",
+  "both-configurations-agree": () =>
+    "Here the members change in one step, without a majority of the old members.",
+  "who-has-left-is-ignored": () =>
+    "Here a node heeds vote requests even from nodes that were removed.",
+  "old-snapshots-are-ignored": () =>
+    "Here a node installs a snapshot even if it has already committed more.",
+  "reads-confirm-the-leader": () =>
+    "Here a leader answers a read without checking that it is still the leader.",
+  "reads-wait-for-own-term": () =>
+    "Here a new leader answers reads before it has committed an entry of its own term.",
+  "repeated-once": () => "Here a command is applied again when its client retries it.",
 };

@@ -6,7 +6,6 @@ import type {
   BoardNode,
   BoardSpot,
 } from "../pages/practice/index.ts";
-import type { Translate } from "../../../views/wording/index.ts";
 import { nodeName } from "../../../views/wording/narrator/index.ts";
 
 /** One move, as it ends without a rule and with the rule kept. */
@@ -30,62 +29,54 @@ export interface RuleDifference {
  * What a move changes differently with the rule: in the nodes, in what they send, and in what the clients are
  * told. Of each it names only the first difference, because the others follow from that one.
  */
-export function findRuleDifferences(
-  boards: WithAndWithoutRule<Board>,
-  t: Translate,
-): readonly RuleDifference[] {
+export function findRuleDifferences(boards: WithAndWithoutRule<Board>): readonly RuleDifference[] {
   const ofNodes = boards.kept.nodes.flatMap((kept, at) => {
     const [before = kept, without = kept] = [boards.before.nodes[at], boards.without.nodes[at]];
-    return nodeDifference({ before, without, kept }, t) ?? [];
+    return nodeDifference({ before, without, kept }) ?? [];
   });
   // If a node is not elected or does not commit, it is no news that its requests differ, too.
   const ofMessages =
-    changedMessage(boards, "reply", t) ??
+    changedMessage(boards, "reply") ??
     (ofNodes.length > 0
       ? undefined
-      : (changedMessage(boards, "request", t) ?? missingMessage(boards, t)));
-  return [...ofNodes, ofMessages ?? [], responseDifference(boards, t) ?? []].flat();
+      : (changedMessage(boards, "request") ?? missingMessage(boards)));
+  return [...ofNodes, ofMessages ?? [], responseDifference(boards) ?? []].flat();
 }
 
-function nodeDifference(
-  nodes: WithAndWithoutRule<BoardNode>,
-  t: Translate,
-): RuleDifference | undefined {
-  const text = roleText(nodes, t);
+function nodeDifference(nodes: WithAndWithoutRule<BoardNode>): RuleDifference | undefined {
+  const text = roleText(nodes);
   if (text !== undefined) return { text, spots: [{ kind: "node", node: nodes.kept.id }] };
-  return logDifference(nodes, t) ?? commitDifference(nodes, t);
+  return logDifference(nodes) ?? commitDifference(nodes);
 }
 
-function roleText(
-  { without, kept }: WithAndWithoutRule<BoardNode>,
-  t: Translate,
-): string | undefined {
+function roleText({ without, kept }: WithAndWithoutRule<BoardNode>): string | undefined {
   const { name, currentTerm, votedFor, role } = kept;
   if (kept.isUp !== without.isUp) {
-    return kept.isUp ? t("{0} goes on running.", name) : t("{0} stops.", name);
+    return kept.isUp ? `${name} goes on running.` : `${name} stops.`;
   }
   if (currentTerm !== without.currentTerm) {
-    return t("{0} moves on to term {1}.", name, currentTerm ?? 0);
+    return `${name} moves on to term ${currentTerm ?? 0}.`;
   }
   if (role !== without.role) {
-    if (role === "leader") return t("{0} stays leader.", name);
-    if (role === "follower") return t("{0} becomes a follower.", name);
+    if (role === "leader") return `${name} stays leader.`;
+    if (role === "follower") return `${name} becomes a follower.`;
     return without.role === "leader"
-      ? t("{0} does not become leader, but keeps waiting for votes.", name)
-      : t("{0} stays a candidate.", name);
+      ? `${name} does not become leader, but keeps waiting for votes.`
+      : `${name} stays a candidate.`;
   }
   if (votedFor === without.votedFor) return undefined;
-  if (without.votedFor === null) return t("{0} votes for {1}.", name, nodeName(votedFor ?? ""));
+  if (without.votedFor === null) return `${name} votes for ${nodeName(votedFor ?? "")}.`;
   const candidate = nodeName(without.votedFor);
   return votedFor === null
-    ? t("{0} does not vote for {1}.", name, candidate)
-    : t("{0} does not vote for {1}, but keeps its first vote.", name, candidate);
+    ? `${name} does not vote for ${candidate}.`
+    : `${name} does not vote for ${candidate}, but keeps its first vote.`;
 }
 
-function logDifference(
-  { before, without, kept }: WithAndWithoutRule<BoardNode>,
-  t: Translate,
-): RuleDifference | undefined {
+function logDifference({
+  before,
+  without,
+  kept,
+}: WithAndWithoutRule<BoardNode>): RuleDifference | undefined {
   const { id: node, name, log } = kept;
   const longer = log.length > without.log.length ? log : without.log;
   const at = longer.findIndex((_, position) => !isSameEntry(log[position], without.log[position]));
@@ -94,28 +85,28 @@ function logDifference(
   if (entry === undefined) {
     const text =
       before.log[at] === undefined
-        ? t("{0} does not append entry {1}.", name, index)
-        : t("{0} deletes entry {1}.", name, index);
+        ? `${name} does not append entry ${index}.`
+        : `${name} deletes entry ${index}.`;
     return { text, spots: [{ kind: "node", node }] };
   }
   const text = isSameEntry(entry, before.log[at])
-    ? t("{0} keeps its entry {1} of term {2}.", name, index, entry.term)
-    : t("{0} stores entry {1} of term {2}.", name, index, entry.term);
+    ? `${name} keeps its entry ${index} of term ${entry.term}.`
+    : `${name} stores entry ${index} of term ${entry.term}.`;
   return { text, spots: [{ kind: "entry", node, index }] };
 }
 
-function commitDifference(
-  { without, kept }: WithAndWithoutRule<BoardNode>,
-  t: Translate,
-): RuleDifference | undefined {
+function commitDifference({
+  without,
+  kept,
+}: WithAndWithoutRule<BoardNode>): RuleDifference | undefined {
   const [own, other] = [kept.commitIndex ?? 0, without.commitIndex ?? 0];
   if (own === other) return undefined;
   const { id: node, name } = kept;
   const index = Math.max(own, other);
   const spots: readonly BoardSpot[] =
     index <= kept.log.length ? [{ kind: "entry", node, index }] : [{ kind: "node", node }];
-  if (own > other) return { text: t("{0} commits entry {1}.", name, index), spots };
-  const text = t("{0} does not commit entry {1} yet.", name, index);
+  if (own > other) return { text: `${name} commits entry ${index}.`, spots };
+  const text = `${name} does not commit entry ${index} yet.`;
   return { text, spots, uncommitted: { node, index } };
 }
 
@@ -123,7 +114,6 @@ function commitDifference(
 function changedMessage(
   { without, kept }: WithAndWithoutRule<Board>,
   kind: "request" | "reply",
-  t: Translate,
 ): RuleDifference | undefined {
   const message = kept.messages
     .filter(({ success }) => (success === null) === (kind === "request"))
@@ -132,8 +122,8 @@ function changedMessage(
   const { key, from, to, says } = message;
   const text =
     kind === "request"
-      ? t("{0} sends a request to {1}: “{2}”.", nodeName(from), nodeName(to), says)
-      : t("{0} replies to {1}: “{2}”.", nodeName(from), nodeName(to), says);
+      ? `${nodeName(from)} sends a request to ${nodeName(to)}: “${says}”.`
+      : `${nodeName(from)} replies to ${nodeName(to)}: “${says}”.`;
   const spots: readonly BoardSpot[] = [
     { kind: "node", node: from },
     { kind: "message", key },
@@ -141,29 +131,26 @@ function changedMessage(
   return { text, spots };
 }
 
-function missingMessage(
-  { without, kept }: WithAndWithoutRule<Board>,
-  t: Translate,
-): RuleDifference | undefined {
+function missingMessage({ without, kept }: WithAndWithoutRule<Board>): RuleDifference | undefined {
   const message = without.messages.find((each) => !isAmong(each, kept.messages));
   if (message === undefined) return undefined;
   const [from, to] = [nodeName(message.from), nodeName(message.to)];
-  const text = t("{0} does not send this message to {1} yet: “{2}”.", from, to, message.says);
+  const text = `${from} does not send this message to ${to} yet: “${message.says}”.`;
   return { text, spots: [{ kind: "node", node: message.from }] };
 }
 
-function responseDifference(
-  { without, kept }: WithAndWithoutRule<Board>,
-  t: Translate,
-): RuleDifference | undefined {
+function responseDifference({
+  without,
+  kept,
+}: WithAndWithoutRule<Board>): RuleDifference | undefined {
   const request = kept.requests.find(
     ({ response }, at) => response !== without.requests[at]?.response,
   );
   if (request === undefined) return undefined;
   const text =
     request.response === null
-      ? t("The client gets no reply yet.")
-      : t("The client is told: {0}.", request.response);
+      ? "The client gets no reply yet."
+      : `The client is told: ${request.response}.`;
   return { text, spots: [] };
 }
 

@@ -1,6 +1,6 @@
 import { Game, type GameTurn } from "../../../sources/scenario/index.ts";
 import type { BoardFrame, BoardSpot, Film } from "../pages/practice/index.ts";
-import type { CitedSentence, Translate } from "../../../views/wording/index.ts";
+import type { CitedSentence } from "../../../views/wording/index.ts";
 import { createBoard, createBoardFrame, lastMoveText } from "../board/index.ts";
 import { nodeName } from "../../../views/wording/narrator/index.ts";
 import { describeEndingWithRule } from "./ending-with-rule.ts";
@@ -13,39 +13,34 @@ import { isLeaderIn, repeatTurn, wasLeader } from "./repeat-turn.ts";
  * Plays winning moves with every rule of Raft. The film stops where the rule prevents the violation, and can be
  * played on from there. If the moves reach the goal even so, it does not stop, and says that.
  */
-export function* ruleRestoredFilm(
-  level: Level,
-  lines: readonly string[],
-  t: Translate,
-): Generator<void, Film> {
-  const title = t("Your moves, with the rule back in");
-  const rule = quotedRules(level.ignoring, t);
+export function* ruleRestoredFilm(level: Level, lines: readonly string[]): Generator<void, Film> {
+  const title = "Your moves, with the rule back in";
+  const rule = quotedRules(level.ignoring);
   const won = new Game(level, { isQuick: true });
-  const scene = createBoardFrame(won, t);
+  const scene = createBoardFrame(won);
   yield;
   const kept = new Game(level, { ignoring: [], isQuick: true });
   if (kept.sceneFailures.length > 0 && !kept.isWon) {
-    const text = t(
-      "With the rule, the nodes never get to where this puzzle begins. So your moves cannot be played.",
-    );
+    const text =
+      "With the rule, the nodes never get to where this puzzle begins. So your moves cannot be played.";
     return { title, frames: [scene], conclusion: [plain(text), rule] };
   }
-  const { turns, frames } = yield* playBoth(won, kept, lines, t);
+  const { turns, frames } = yield* playBoth(won, kept, lines);
   const skipped = frames.length - 1 - kept.made.length;
   if (kept.isWon) {
     const text =
       kept.made.length === lines.length
-        ? t("Your moves reach the goal even with the rule.")
-        : t("The goal is reached even with the rule, by {0} of your moves.", kept.made.length);
+        ? "Your moves reach the goal even with the rule."
+        : `The goal is reached even with the rule, by ${kept.made.length} of your moves.`;
     return { title, frames, conclusion: [rule, plain(text)] };
   }
   const boards = frames.map(({ board }) => board);
-  const ending = [describeEndingWithRule({ won, kept }, boards, t), missedText(skipped, t)]
+  const ending = [describeEndingWithRule({ won, kept }, boards), missedText(skipped)]
     .filter((text) => text !== "")
     .map(plain);
-  const divergence = yield* findDecisiveDivergence(level, won, turns, t);
+  const divergence = yield* findDecisiveDivergence(level, won, turns);
   if (divergence === undefined) {
-    const same = t("The rule changes nothing that the picture shows.");
+    const same = "The rule changes nothing that the picture shows.";
     return { title, frames, conclusion: [plain(same), rule, ...ending] };
   }
   const { moves, differences } = divergence;
@@ -53,18 +48,14 @@ export function* ruleRestoredFilm(
   const shown = frames.map((frame, at) => (at === moves ? { ...frame, marked } : frame));
   const instead =
     moves === 0
-      ? t("The rule acts before your first move: with it, the puzzle would begin like this.")
+      ? "The rule acts before your first move: with it, the puzzle would begin like this."
       : differences.map(({ text }) => text).join(" ");
-  const why = [plain(instead), quotedRules(yield* rulesAffectingMove(moves, level, turns, t), t)];
+  const why = [plain(instead), quotedRules(yield* rulesAffectingMove(moves, level, turns))];
   if (moves === turns.length) {
-    const last = plain(t("The rule makes the difference in your last move."));
+    const last = plain("The rule makes the difference in your last move.");
     return { title, frames: shown, conclusion: [last, ...why, ...ending] };
   }
-  const stopped = t(
-    "The replay has stopped after {0} of your {1} moves, because the rule makes the difference here.",
-    moves,
-    turns.length,
-  );
+  const stopped = `The replay has stopped after ${moves} of your ${turns.length} moves, because the rule makes the difference here.`;
   const stop = { at: moves, why: [plain(stopped), ...why] };
   return { title, frames: shown, stop, conclusion: ending };
 }
@@ -74,45 +65,44 @@ function* playBoth(
   won: Game,
   kept: Game,
   lines: readonly string[],
-  t: Translate,
 ): Generator<void, { turns: readonly GameTurn[]; frames: readonly BoardFrame[] }> {
   const turns: GameTurn[] = [];
-  const frames = [createBoardFrame(kept, t)];
+  const frames = [createBoardFrame(kept)];
   for (const line of lines) {
     yield;
     if (kept.isWon || won.play(line) !== undefined || won.last === null) break;
     const turn = won.last;
     turns.push(turn);
-    if (repeatTurn(turn, kept)) frames.push(createBoardFrame(kept, t));
+    if (repeatTurn(turn, kept)) frames.push(createBoardFrame(kept));
     else {
-      const move = t("Not possible: {0}", lastMoveText(won, t));
-      const effects = [plain(obstacleText(turn, kept, t))];
-      frames.push({ board: createBoard(kept, t), move, effects, marked: [] });
+      const move = `Not possible: ${lastMoveText(won)}`;
+      const effects = [plain(obstacleText(turn, kept))];
+      frames.push({ board: createBoard(kept), move, effects, marked: [] });
     }
   }
   return { turns, frames };
 }
 
-function obstacleText(turn: GameTurn, kept: Game, t: Translate): string {
+function obstacleText(turn: GameTurn, kept: Game): string {
   const { move } = turn;
   if (move !== null && "from" in move) {
-    return t("With the rule, this message from {0} is not in the network.", nodeName(move.from));
+    return `With the rule, this message from ${nodeName(move.from)} is not in the network.`;
   }
   const needsRole = move?.kind === "wake" || move?.kind === "submit" || move?.kind === "read";
   if (needsRole && isLeaderIn(kept, move.node) !== (move.kind !== "wake" || wasLeader(turn))) {
     return isLeaderIn(kept, move.node)
-      ? t("With the rule, {0} is a leader, so it has no election timer.", nodeName(move.node))
-      : t("With the rule, {0} is not a leader.", nodeName(move.node));
+      ? `With the rule, ${nodeName(move.node)} is a leader, so it has no election timer.`
+      : `With the rule, ${nodeName(move.node)} is not a leader.`;
   }
-  return t("With the rule, the puzzle does not offer this move here.");
+  return "With the rule, the puzzle does not offer this move here.";
 }
 
-function missedText(skipped: number, t: Translate): string {
-  const missed = t("With this rule, your moves do not reach the goal.");
+function missedText(skipped: number): string {
+  const missed = "With this rule, your moves do not reach the goal.";
   if (skipped === 0) return missed;
   return skipped === 1
-    ? t("{0} One of them is no longer possible.", missed)
-    : t("{0} Of these moves, {1} are no longer possible.", missed, skipped);
+    ? `${missed} One of them is no longer possible.`
+    : `${missed} Of these moves, ${skipped} are no longer possible.`;
 }
 
 function distinct(spots: readonly BoardSpot[]): readonly BoardSpot[] {

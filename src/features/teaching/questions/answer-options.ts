@@ -1,13 +1,13 @@
 import type { LogIndex, NodeId } from "../../../raft/index.ts";
 import type { AnswerOption } from "../pages/practice/index.ts";
-import { joinWithAnd, type Translate } from "../../../views/wording/index.ts";
+import { joinWithAnd } from "../../../views/wording/index.ts";
 import { nodeName } from "../../../views/wording/narrator/index.ts";
 import { isSamePick } from "./check-answer.ts";
 import type { PartWithAnswer } from "./question.ts";
 
-export function nodeNamesOf(nodes: readonly { readonly id: NodeId }[], t: Translate): string {
+export function nodeNamesOf(nodes: readonly { readonly id: NodeId }[]): string {
   const names = nodes.map(({ id }) => nodeName(id));
-  return joinWithAnd(names, t);
+  return joinWithAnd(names);
 }
 
 export function nodeOption(node: NodeId): AnswerOption {
@@ -15,14 +15,14 @@ export function nodeOption(node: NodeId): AnswerOption {
 }
 
 /** One option for each column of the logs, up to `last`. */
-export function indexOptions(last: LogIndex, t: Translate): readonly AnswerOption[] {
+export function indexOptions(last: LogIndex): readonly AnswerOption[] {
   return indexesAfter(0, last).map((index) => {
-    return { id: String(index), at: { kind: "index", index }, label: t("Index {0}", index) };
+    return { id: String(index), at: { kind: "index", index }, label: `Index ${index}` };
   });
 }
 
-export function noneOption(t: Translate): AnswerOption {
-  return { id: "none", at: null, label: t("None") };
+export function noneOption(): AnswerOption {
+  return { id: "none", at: null, label: "None" };
 }
 
 /** A part never takes an empty answer. */

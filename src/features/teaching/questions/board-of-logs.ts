@@ -1,6 +1,5 @@
 import type { LogIndex, NodeId } from "../../../raft/index.ts";
 import type { Board, BoardNode } from "../pages/practice/index.ts";
-import type { Translate } from "../../../views/wording/index.ts";
 import { nodeName } from "../../../views/wording/narrator/index.ts";
 import type { GeneratedLog } from "./reachable-states.ts";
 
@@ -25,13 +24,9 @@ export function boardOfLogs(generated: readonly GeneratedLog[], leader?: NodeId)
 }
 
 /** Notes the leader's matchIndex at each follower. */
-export function withMatchIndexes(
-  board: Board,
-  matchIndexOf: (id: NodeId) => LogIndex,
-  t: Translate,
-): Board {
+export function withMatchIndexes(board: Board, matchIndexOf: (id: NodeId) => LogIndex): Board {
   const nodes = board.nodes.map((node) =>
-    node.role === "leader" ? node : { ...node, note: t("matchIndex {0}", matchIndexOf(node.id)) },
+    node.role === "leader" ? node : { ...node, note: `matchIndex ${matchIndexOf(node.id)}` },
   );
   return { ...board, nodes };
 }

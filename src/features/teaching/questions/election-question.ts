@@ -1,7 +1,7 @@
 import { majorityOf, type Term } from "../../../raft/index.ts";
 import { RandomGenerator } from "../../../sources/simulator/index.ts";
 import type { Film, BoardFrame } from "../pages/practice/index.ts";
-import type { CitedSentence, Translate } from "../../../views/wording/index.ts";
+import type { CitedSentence } from "../../../views/wording/index.ts";
 import { nodeName } from "../../../views/wording/narrator/index.ts";
 import { isSamePick } from "./check-answer.ts";
 import {
@@ -28,15 +28,15 @@ import { explainVotes } from "./explain-votes.ts";
  * 1. The nodes that can win. Ids: the running nodes, `n1` …
  * 2. The other nodes that vote for the marked node. Ids: the other running nodes, and `none`.
  */
-export function electionQuestion(seed: number, t: Translate): Question {
+export function electionQuestion(seed: number): Question {
   const random = new RandomGenerator(seed);
   const cluster = generateCluster(random);
   const candidate = pickCandidate(random, cluster);
   return {
-    situation: situationOf(cluster, t),
-    board: gameOf(cluster, t).board,
-    parts: [winnersPart(cluster, t), votersPart(cluster, candidate, t)],
-    proof: () => proofOf(cluster, candidate, t),
+    situation: situationOf(cluster),
+    board: gameOf(cluster).board,
+    parts: [winnersPart(cluster), votersPart(cluster, candidate)],
+    proof: () => proofOf(cluster, candidate),
   };
 }
 
@@ -125,83 +125,68 @@ function stoppedIn({ disks, running }: Cluster): readonly GeneratedNode[] {
   return disks.filter((disk) => !running.includes(disk));
 }
 
-function situationOf(cluster: Cluster, t: Translate): string {
+function situationOf(cluster: Cluster): string {
   const stopped = stoppedIn(cluster);
   return [
-    t("These {0} nodes have no leader.", cluster.disks.length),
-    ...(stopped.length === 1 ? [t("{0} stays down.", nodeNamesOf(stopped, t))] : []),
-    ...(stopped.length > 1 ? [t("{0} stay down.", nodeNamesOf(stopped, t))] : []),
-    t(
-      "One node becomes a candidate in a term that is newer than all terms here. It votes for itself and asks the others. No message is lost, and no log changes before the votes.",
-    ),
+    `These ${cluster.disks.length} nodes have no leader.`,
+    ...(stopped.length === 1 ? [`${nodeNamesOf(stopped)} stays down.`] : []),
+    ...(stopped.length > 1 ? [`${nodeNamesOf(stopped)} stay down.`] : []),
+    "One node becomes a candidate in a term that is newer than all terms here. It votes for itself and asks the others. No message is lost, and no log changes before the votes.",
   ].join(" ");
 }
 
 /** The wrong ways to vote, each with its correction. */
-function wrongVotings(t: Translate): readonly { readonly votes: Voting; readonly text: string }[] {
+function wrongVotings(): readonly { readonly votes: Voting; readonly text: string }[] {
   return [
     {
       votes: byLength,
-      text: t(
-        "A longer log is not always more up-to-date. The term of the last entry counts first.",
-      ),
+      text: "A longer log is not always more up-to-date. The term of the last entry counts first.",
     },
     {
       votes: onlyIfNewer,
-      text: t("The candidate's log need not be newer than the voter's. An equal log is enough."),
+      text: "The candidate's log need not be newer than the voter's. An equal log is enough.",
     },
     {
       votes: byLastTerm,
-      text: t("If two logs end with the same term, the longer one is more up-to-date."),
+      text: "If two logs end with the same term, the longer one is more up-to-date.",
     },
     {
       votes: byCurrentTerm,
-      text: t("A high current term wins no votes. Voters compare the last entries of the logs."),
+      text: "A high current term wins no votes. Voters compare the last entries of the logs.",
     },
   ];
 }
 
-function winnersPart(cluster: Cluster, t: Translate): PartWithAnswer {
+function winnersPart(cluster: Cluster): PartWithAnswer {
   const { disks, running } = cluster;
   const winners = winnersOf(cluster, byRule);
   const right = idsOf(winners);
-  const counts = running.map((disk) =>
-    t("{0} for {1}", voteCountOf(cluster, disk), nodeName(disk.id)),
-  );
+  const counts = running.map((disk) => `${voteCountOf(cluster, disk)} for ${nodeName(disk.id)}`);
   return {
-    prompt: t("Which nodes could win this election?"),
+    prompt: "Which nodes could win this election?",
     picks: "many",
     options: idsOf(running).map(nodeOption),
     marked: [],
     right,
     why: [
       {
-        text: t(
-          "{0} can win. A candidate needs {1} votes, its own included.",
-          nodeNamesOf(winners, t),
-          majorityOf(disks.length),
-        ),
+        text: `${nodeNamesOf(winners)} can win. A candidate needs ${majorityOf(disks.length)} votes, its own included.`,
         section: "§5.2",
       },
-      {
-        text: t("The votes that each candidate would get: {0}.", counts.join(", ")),
-        section: "",
-      },
-      voteRule(t),
+      { text: `The votes that each candidate would get: ${counts.join(", ")}.`, section: "" },
+      voteRule(),
     ],
     mistakes: distinctWrongAnswers(right, [
       {
         picked: idsOf(winnersOf(cluster, byRule, running.length)),
-        text: t(
-          "The winner need not have the most up-to-date log of all. A majority of the votes is enough.",
-        ),
+        text: "The winner need not have the most up-to-date log of all. A majority of the votes is enough.",
       },
       {
         picked: idsOf(winnersOf(cluster, byRule, majorityOf(running.length))),
-        text: t("A candidate needs a majority of all nodes, not only of those that are running."),
+        text: "A candidate needs a majority of all nodes, not only of those that are running.",
       },
       // A mistake can count a majority as well, or pick only the nodes that it takes for the best.
-      ...wrongVotings(t).flatMap(({ votes, text }) => [
+      ...wrongVotings().flatMap(({ votes, text }) => [
         { picked: idsOf(winnersOf(cluster, votes)), text },
         { picked: idsOf(winnersOf(cluster, votes, running.length)), text },
       ]),
@@ -209,36 +194,32 @@ function winnersPart(cluster: Cluster, t: Translate): PartWithAnswer {
   };
 }
 
-function voteRule(t: Translate): CitedSentence {
-  const text = t(
-    "A node refuses a candidate if its own log is more up-to-date: it ends with a newer term, or it ends with the same term and is longer.",
-  );
+function voteRule(): CitedSentence {
+  const text =
+    "A node refuses a candidate if its own log is more up-to-date: it ends with a newer term, or it ends with the same term and is longer.";
   return { text, section: "§5.4.1" };
 }
 
-function votersPart(cluster: Cluster, candidate: GeneratedNode, t: Translate): PartWithAnswer {
+function votersPart(cluster: Cluster, candidate: GeneratedNode): PartWithAnswer {
   const others = othersOf(cluster, candidate);
   const pickedBy = (votes: Voting) => orNone(idsOf(votersOf(cluster, candidate, votes)));
   const right = pickedBy(byRule);
   return {
-    prompt: t(
-      "Suppose that {0} is the candidate. Which other nodes vote for it?",
-      nodeName(candidate.id),
-    ),
+    prompt: `Suppose that ${nodeName(candidate.id)} is the candidate. Which other nodes vote for it?`,
     picks: "many",
-    options: [...idsOf(others).map(nodeOption), noneOption(t)],
+    options: [...idsOf(others).map(nodeOption), noneOption()],
     marked: [{ kind: "node", node: candidate.id }],
     right,
-    why: explainVotes(candidate, others, t),
+    why: explainVotes(candidate, others),
     mistakes: distinctWrongAnswers(
       right,
-      wrongVotings(t).map(({ votes, text }) => ({ picked: pickedBy(votes), text })),
+      wrongVotings().map(({ votes, text }) => ({ picked: pickedBy(votes), text })),
     ),
   };
 }
 
-function gameOf(cluster: Cluster, t: Translate): QuestionGame {
-  const game = new QuestionGame(cluster.disks, t);
+function gameOf(cluster: Cluster): QuestionGame {
+  const game = new QuestionGame(cluster.disks);
   game.play(...stoppedIn(cluster).map(({ id }) => `crash ${id}`));
   return game;
 }
@@ -247,7 +228,7 @@ function gameOf(cluster: Cluster, t: Translate): QuestionGame {
  * A loser and then a winner stand, and the asked candidate is one of them. The other is the one that comes
  * closest to the line between them. A lost election changes no log, so the second one has the same votes.
  */
-function* proofOf(cluster: Cluster, asked: GeneratedNode, t: Translate): Generator<void, Film> {
+function* proofOf(cluster: Cluster, asked: GeneratedNode): Generator<void, Film> {
   const winners = winnersOf(cluster, byRule);
   const ranked = cluster.running.toSorted(
     (one, other) => voteCountOf(cluster, one) - voteCountOf(cluster, other),
@@ -255,54 +236,48 @@ function* proofOf(cluster: Cluster, asked: GeneratedNode, t: Translate): Generat
   const candidates = winners.includes(asked)
     ? [ranked.findLast((disk) => !winners.includes(disk)), asked]
     : [asked, ranked.find((disk) => winners.includes(disk))];
-  const game = gameOf(cluster, t);
+  const game = gameOf(cluster);
   const frames = [game.firstFrame()];
   const newest = Math.max(...cluster.disks.map(({ currentTerm }) => currentTerm));
   for (const [at, candidate] of candidates.filter((disk) => disk !== undefined).entries()) {
     yield;
-    frames.push(...electionFrames(game, { cluster, candidate, term: newest + 1 + at }, t));
+    frames.push(...electionFrames(game, { cluster, candidate, term: newest + 1 + at }));
   }
-  const text = t("With the logs of the question, only {0} could win.", nodeNamesOf(winners, t));
+  const text = `With the logs of the question, only ${nodeNamesOf(winners)} could win.`;
   return {
-    title: t("One candidate loses, and another wins"),
+    title: "One candidate loses, and another wins",
     frames,
-    conclusion: [{ text, section: "" }, voteRule(t)],
+    conclusion: [{ text, section: "" }, voteRule()],
   };
 }
 
 function electionFrames(
   game: QuestionGame,
   { cluster, candidate, term }: { cluster: Cluster; candidate: GeneratedNode; term: Term },
-  t: Translate,
 ): readonly BoardFrame[] {
   const { id } = candidate;
   const name = nodeName(id);
   const isBehind = () => game.diskOf(id).currentTerm < term - 1;
   const timeOut = isBehind()
-    ? t("{0} times out again and again, until it is in term {1}", name, term)
-    : t("{0} times out", name);
+    ? `${name} times out again and again, until it is in term ${term}`
+    : `${name} times out`;
   const [votes, needed] = [voteCountOf(cluster, candidate), majorityOf(cluster.disks.length)];
   const result =
     votes < needed
-      ? t("{0} needs {1} votes, and gets only {2}. No log has changed.", name, needed, votes)
-      : t(
-          "{0} needs {1} votes, and gets {2}. It becomes leader, and appends a no-op entry.",
-          name,
-          needed,
-          votes,
-        );
+      ? `${name} needs ${needed} votes, and gets only ${votes}. No log has changed.`
+      : `${name} needs ${needed} votes, and gets ${votes}. It becomes leader, and appends a no-op entry.`;
   while (isBehind()) game.play(`wake ${id}`);
   game.clearNetwork();
   return [
     game.frameAfter({ lines: [`wake ${id}`], caption: timeOut }),
     game.frameAfter({
       lines: [`deliver ${id} to up`, `lose ${id} to down`],
-      caption: t("The requests of {0} arrive", name),
-      effects: explainVotes(candidate, othersOf(cluster, candidate), t),
+      caption: `The requests of ${name} arrive`,
+      effects: explainVotes(candidate, othersOf(cluster, candidate)),
     }),
     game.frameAfter({
       lines: [`deliver up to ${id}`],
-      caption: t("The replies arrive at {0}", name),
+      caption: `The replies arrive at ${name}`,
       effects: [{ text: result, section: "§5.2" }],
     }),
   ];

@@ -1,7 +1,7 @@
 import { majorityOf } from "../../../raft/index.ts";
 import { RandomGenerator } from "../../../sources/simulator/index.ts";
 import type { Film } from "../pages/practice/index.ts";
-import type { CitedSentence, Translate } from "../../../views/wording/index.ts";
+import type { CitedSentence } from "../../../views/wording/index.ts";
 import { boardOfLogs } from "./board-of-logs.ts";
 import {
   distinctWrongAnswers,
@@ -34,16 +34,13 @@ import {
  * 1. The nodes that lack the entry and can be the next leader. Ids: `n1` …, and `none`, which is right only
  *    if no chain of leaders loses the entry. The part marks the entry in every log that has it.
  */
-export function entryLossQuestion(seed: number, t: Translate): Question {
+export function entryLossQuestion(seed: number): Question {
   const asked = generateCase(new RandomGenerator(seed));
   return {
-    situation: t(
-      "These {0} nodes have no leader, and no message is under way. Any node may start elections, crash and come back, and any message may be lost.",
-      asked.nodes.length,
-    ),
+    situation: `These ${asked.nodes.length} nodes have no leader, and no message is under way. Any node may start elections, crash and come back, and any message may be lost.`,
     board: boardOfLogs(asked.nodes),
-    parts: [rivalsPart(asked, t)],
-    proof: () => proofOf(asked, t),
+    parts: [rivalsPart(asked)],
+    proof: () => proofOf(asked),
   };
 }
 
@@ -115,94 +112,80 @@ function pickOf(nodes: readonly GeneratedLog[]): readonly string[] {
   return orNone(nodes.map(({ id }) => id));
 }
 
-function rivalsPart(asked: EntryAndLogs, t: Translate): PartWithAnswer {
+function rivalsPart(asked: EntryAndLogs): PartWithAnswer {
   const { entry, nodes } = asked;
   const right = pickOf(electableNodesWithoutEntry(entry, nodes));
   return {
-    prompt: t(
-      "Which nodes could be the next leader, and then overwrite {0}?",
-      entryNameOf(entry, t),
-    ),
+    prompt: `Which nodes could be the next leader, and then overwrite ${entryNameOf(entry)}?`,
     picks: "many",
-    options: [...nodes.map(({ id }) => nodeOption(id)), noneOption(t)],
+    options: [...nodes.map(({ id }) => nodeOption(id)), noneOption()],
     marked: entryCopySpots(entry, nodes),
     right,
-    why: whyOf(asked, t),
-    mistakes: distinctWrongAnswers(right, mistakesOf(asked, t)),
+    why: whyOf(asked),
+    mistakes: distinctWrongAnswers(right, mistakesOf(asked)),
   };
 }
 
-function whyOf(asked: EntryAndLogs, t: Translate): readonly CitedSentence[] {
+function whyOf(asked: EntryAndLogs): readonly CitedSentence[] {
   const { entry, nodes } = asked;
   const guard = findGuardEntry(entry, nodes);
   if (guard !== undefined) {
-    const text = t("No node can overwrite this entry, now or later.");
-    return [{ text, section: "" }, explainGuardEntry(guard, nodes, t)];
+    const text = "No node can overwrite this entry, now or later.";
+    return [{ text, section: "" }, explainGuardEntry(guard, nodes)];
   }
   const losers = lackersOf(asked).filter((node) => !canWin(node, nodes));
-  const tooOld = t(
-    "{0} cannot win: a majority has logs that are more up-to-date.",
-    nodeNamesOf(losers, t),
-  );
+  const tooOld = `${nodeNamesOf(losers)} cannot win: a majority has logs that are more up-to-date.`;
   return [
-    { text: t("This entry can be lost: a leader that lacks it overwrites it."), section: "§5.3" },
-    ...electableNodesWithoutEntry(entry, nodes).map((rival) => explainRivalWin(rival, nodes, t)),
+    { text: "This entry can be lost: a leader that lacks it overwrites it.", section: "§5.3" },
+    ...electableNodesWithoutEntry(entry, nodes).map((rival) => explainRivalWin(rival, nodes)),
     ...(losers.length > 0 ? [{ text: tooOld, section: "" }] : []),
   ];
 }
 
-function mistakesOf(asked: EntryAndLogs, t: Translate): PartWithAnswer["mistakes"] {
+function mistakesOf(asked: EntryAndLogs): PartWithAnswer["mistakes"] {
   const { entry, nodes } = asked;
   const lackers = lackersOf(asked);
   const isLongEnough = ({ log }: GeneratedLog): boolean =>
     nodes.filter((voter) => log.length >= voter.log.length).length >= majorityOf(nodes.length);
-  const onMajority = { picked: pickOf([]), text: majorityMisconceptionText(t) };
+  const onMajority = { picked: pickOf([]), text: majorityMisconceptionText() };
   return [
     ...(isOnMajority(entry, nodes) ? [onMajority] : []),
     {
       picked: pickOf(lackers),
-      text: t("It is not enough to lack the entry. The node must also win an election."),
+      text: "It is not enough to lack the entry. The node must also win an election.",
     },
     {
       picked: pickOf(newerLackersOf(asked)),
-      text: t(
-        "This entry does not decide an election. Voters look only at the last entry of each log.",
-      ),
+      text: "This entry does not decide an election. Voters look only at the last entry of each log.",
     },
     {
       picked: pickOf(lackers.filter(isLongEnough)),
-      text: t("The length of a log counts only if the last terms are equal."),
+      text: "The length of a log counts only if the last terms are equal.",
     },
     {
       picked: pickOf(nodes.filter((node) => canWin(node, nodes))),
-      text: t("A leader that has the entry keeps it. A leader never overwrites its own log."),
+      text: "A leader that has the entry keeps it. A leader never overwrites its own log.",
     },
   ];
 }
 
-function* proofOf(asked: EntryAndLogs, t: Translate): Generator<void, Film> {
+function* proofOf(asked: EntryAndLogs): Generator<void, Film> {
   const { entry, nodes } = asked;
   // The board shows no current terms. With equal ones, no election fails because of its term.
   const currentTerm = Math.max(...nodes.map((node) => node.currentTerm));
-  const recorder = new FilmRecorder(
-    nodes.map(({ id, log }) => ({ id, log, currentTerm })),
-    t,
-  );
-  const name = entryNameOf(entry, t);
+  const recorder = new FilmRecorder(nodes.map(({ id, log }) => ({ id, log, currentTerm })));
+  const name = entryNameOf(entry);
   recorder.showStart(
-    t("These are the logs of the question. Watch {0}.", name),
+    `These are the logs of the question. Watch ${name}.`,
     entryCopySpots(entry, nodes),
   );
   yield;
   const [rival] = electableNodesWithoutEntry(entry, nodes);
   if (rival === undefined) {
     recorder.showBestRefused(entry);
-    return recorder.film(t("The best rival is refused"), whyOf(asked, t));
+    return recorder.film("The best rival is refused", whyOf(asked));
   }
   yield* recorder.showLoss(rival.id, entry);
-  const text = t(
-    "No log has {0} any more. It was never committed, so no leader has confirmed it to a client.",
-    name,
-  );
-  return recorder.film(t("The entry is lost"), [{ text, section: "§5.4.2" }]);
+  const text = `No log has ${name} any more. It was never committed, so no leader has confirmed it to a client.`;
+  return recorder.film("The entry is lost", [{ text, section: "§5.4.2" }]);
 }

@@ -1,7 +1,7 @@
 import { logOf, majorityOf, type Term } from "../../../raft/index.ts";
 import { findGuard } from "../../../trace/index.ts";
 import type { BoardSpot } from "../pages/practice/index.ts";
-import type { CitedSentence, Translate } from "../../../views/wording/index.ts";
+import type { CitedSentence } from "../../../views/wording/index.ts";
 import { nodeName } from "../../../views/wording/narrator/index.ts";
 import { nodeNamesOf } from "./answer-options.ts";
 import { canWin, commonPrefixLength, votersFor, type GeneratedLog } from "./reachable-states.ts";
@@ -59,25 +59,18 @@ export function entryCopySpots(
 }
 
 /** An index alone does not name an entry: other logs have other entries there. */
-export function entryNameOf(entry: LogPrefix, t: Translate): string {
-  return t("entry {0} of term {1}", entry.length, entry.at(-1) ?? 0);
+export function entryNameOf(entry: LogPrefix): string {
+  return `entry ${entry.length} of term ${entry.at(-1) ?? 0}`;
 }
 
 /** Why every future leader has the guard, and so all entries before it. */
-export function explainGuardEntry(
-  guard: LogPrefix,
-  nodes: readonly GeneratedLog[],
-  t: Translate,
-): CitedSentence {
+export function explainGuardEntry(guard: LogPrefix, nodes: readonly GeneratedLog[]): CitedSentence {
   const holders = nodes.filter((node) => holdsEntry(node, guard));
-  const name = entryNameOf(guard, t);
+  const name = entryNameOf(guard);
   const text =
     holders.length === nodes.length
-      ? t("Every node stores {0}, so every future leader has the log up to there.", name)
-      : t(
-          "A majority stores {0}, and refuses every node without it as less up-to-date. So every future leader has the log up to there.",
-          name,
-        );
+      ? `Every node stores ${name}, so every future leader has the log up to there.`
+      : `A majority stores ${name}, and refuses every node without it as less up-to-date. So every future leader has the log up to there.`;
   return { text, section: "§5.4.1" };
 }
 
@@ -85,20 +78,13 @@ export function explainGuardEntry(
 export function explainRivalWin(
   rival: GeneratedLog,
   nodes: readonly GeneratedLog[],
-  t: Translate,
 ): CitedSentence {
   const voters = votersFor(rival, nodes).filter((node) => node !== rival);
-  const text = t(
-    "{0} lacks it and can win: its log is up-to-date enough for {1}.",
-    nodeName(rival.id),
-    nodeNamesOf(voters, t),
-  );
+  const text = `${nodeName(rival.id)} lacks it and can win: its log is up-to-date enough for ${nodeNamesOf(voters)}.`;
   return { text, section: "§5.4.1" };
 }
 
 /** The answer to a student who takes every entry on a majority for safe. */
-export function majorityMisconceptionText(t: Translate): string {
-  return t(
-    "An entry on a majority is not always safe. A node that lacks it can win if its own log ends with a newer term (Figure 8).",
-  );
+export function majorityMisconceptionText(): string {
+  return "An entry on a majority is not always safe. A node that lacks it can win if its own log ends with a newer term (Figure 8).";
 }

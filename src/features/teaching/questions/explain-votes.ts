@@ -1,4 +1,4 @@
-import type { CitedSentence, Translate } from "../../../views/wording/index.ts";
+import type { CitedSentence } from "../../../views/wording/index.ts";
 import { nodeName } from "../../../views/wording/narrator/index.ts";
 import { logComparisons, type LogComparison } from "../../../trace/index.ts";
 import { nodeNamesOf } from "./answer-options.ts";
@@ -8,20 +8,14 @@ import { compareGeneratedLogs, type GeneratedLog } from "./reachable-states.ts";
 export function explainVotes(
   candidate: GeneratedLog,
   voters: readonly GeneratedLog[],
-  t: Translate,
 ): readonly CitedSentence[] {
-  const end = t(
-    "The log of {0} ends at index {1} with term {2}.",
-    nodeName(candidate.id),
-    candidate.log.length,
-    candidate.log.at(-1) ?? 0,
-  );
+  const end = `The log of ${nodeName(candidate.id)} ends at index ${candidate.log.length} with term ${candidate.log.at(-1) ?? 0}.`;
   const reasons = logComparisons.flatMap((comparison) => {
     const alike = voters.filter(
       ({ log }) => compareGeneratedLogs(log, candidate.log) === comparison,
     );
     if (alike.length === 0) return [];
-    const texts = (alike.length === 1 ? textsForOne : textsForSeveral)(nodeNamesOf(alike, t), t);
+    const texts = (alike.length === 1 ? textsForOne : textsForSeveral)(nodeNamesOf(alike));
     return [texts[comparison]];
   });
   return [end, ...reasons].map((text, at) => {
@@ -29,22 +23,22 @@ export function explainVotes(
   });
 }
 
-function textsForOne(name: string, t: Translate): Record<LogComparison, string> {
+function textsForOne(name: string): Record<LogComparison, string> {
   return {
-    older: t("{0} votes for it: its own log ends with an older term.", name),
-    shorter: t("{0} votes for it: its own log ends with the same term, and is shorter.", name),
-    same: t("{0} votes for it: its own log ends with the same entry.", name),
-    longer: t("{0} refuses: its own log ends with the same term, and is longer.", name),
-    newer: t("{0} refuses: its own log ends with a newer term.", name),
+    older: `${name} votes for it: its own log ends with an older term.`,
+    shorter: `${name} votes for it: its own log ends with the same term, and is shorter.`,
+    same: `${name} votes for it: its own log ends with the same entry.`,
+    longer: `${name} refuses: its own log ends with the same term, and is longer.`,
+    newer: `${name} refuses: its own log ends with a newer term.`,
   };
 }
 
-function textsForSeveral(names: string, t: Translate): Record<LogComparison, string> {
+function textsForSeveral(names: string): Record<LogComparison, string> {
   return {
-    older: t("{0} vote for it: their logs end with an older term.", names),
-    shorter: t("{0} vote for it: their logs end with the same term, and are shorter.", names),
-    same: t("{0} vote for it: their logs end with the same entry.", names),
-    longer: t("{0} refuse: their logs end with the same term, and are longer.", names),
-    newer: t("{0} refuse: their logs end with a newer term.", names),
+    older: `${names} vote for it: their logs end with an older term.`,
+    shorter: `${names} vote for it: their logs end with the same term, and are shorter.`,
+    same: `${names} vote for it: their logs end with the same entry.`,
+    longer: `${names} refuse: their logs end with the same term, and are longer.`,
+    newer: `${names} refuse: their logs end with a newer term.`,
   };
 }

@@ -84,7 +84,6 @@ export class FilmRecorder extends QuestionGame {
     unheard: readonly GeneratedLog[] = [],
   ): Generator<void, void> {
     const { term, leader, voters, log } = leadership;
-    const { t } = this;
     yield;
     this.showElection(leader, term, voters);
     const name = nodeName(leader);
@@ -100,15 +99,15 @@ export class FilmRecorder extends QuestionGame {
     }
     this.clearNetwork();
     const moves = [
-      ...(log.length > first ? [t("{0} appends a client's command.", name)] : []),
+      ...(log.length > first ? [`${name} appends a client's command.`] : []),
       ...[...new Set(reached.map((node) => node.log.length))].map((last) => {
         const nodes = reached.filter((node) => node.log.length === last);
-        return t("{0} copies its log to {1}, up to index {2}.", name, nodeNamesOf(nodes, t), last);
+        return `${name} copies its log to ${nodeNamesOf(nodes)}, up to index ${last}.`;
       }),
-      ...(reached.length === 0 ? [t("All messages of {0} are lost.", name)] : []),
+      ...(reached.length === 0 ? [`All messages of ${name} are lost.`] : []),
     ];
     const losses = unheard.map(({ id }) => {
-      return { text: t("The last reply of {0} is lost.", nodeName(id)), section: "" };
+      return { text: `The last reply of ${nodeName(id)} is lost.`, section: "" };
     });
     const marked = reached.map((node) => entrySpot(node.id, node.log.length));
     this.show(moves.join(" "), losses, marked);
@@ -117,7 +116,7 @@ export class FilmRecorder extends QuestionGame {
   /** The only frame with a commit index: that of the leader, beside what it knows of its followers. */
   showCommit(leader: NodeId, move: string, effects: readonly CitedSentence[]): void {
     const { commitIndex, matchIndexOf } = this.memoryOf(leader);
-    const board = withMatchIndexes(this.board, matchIndexOf, this.t);
+    const board = withMatchIndexes(this.board, matchIndexOf);
     const nodes = board.nodes.map((node) => (node.id === leader ? { ...node, commitIndex } : node));
     this.#frames.push({
       board: { ...board, nodes },
@@ -129,7 +128,7 @@ export class FilmRecorder extends QuestionGame {
 
   /** Of the nodes that lack the entry, the most up-to-date one asks for votes. No frame if all have it. */
   showBestRefused(entry: LogPrefix): void {
-    const { disks, t } = this;
+    const { disks } = this;
     const lackers = disks.filter((node) => !holdsEntry(node, entry));
     const best = lackers.find(({ log }) => lackers.every((other) => isAsUpToDate(log, other.log)));
     if (best === undefined) return;
@@ -137,17 +136,10 @@ export class FilmRecorder extends QuestionGame {
     const crashes = this.#depose();
     this.#startElection(id, this.#nextTerm);
     this.play(`deliver ${id} to all`, `deliver all to ${id}`);
-    const asks = t(
-      "{0} is the best candidate without {1}. It needs {2} votes, and gets only {3}.",
-      nodeName(id),
-      entryNameOf(entry, t),
-      majorityOf(disks.length),
-      this.board.nodes.find((node) => node.id === id)?.votes.length ?? 0,
-    );
+    const asks = `${nodeName(id)} is the best candidate without ${entryNameOf(entry)}. It needs ${majorityOf(disks.length)} votes, and gets only ${this.board.nodes.find((node) => node.id === id)?.votes.length ?? 0}.`;
     const effects = explainVotes(
       best,
       disks.filter((node) => node !== best),
-      t,
     );
     this.show([...crashes, asks].join(" "), effects, [
       { kind: "node", node: id },
@@ -157,12 +149,12 @@ export class FilmRecorder extends QuestionGame {
 
   /** The rival is elected, and overwrites the entry in every log. Each frame marks the copies that are left. */
   *showLoss(rival: NodeId, entry: LogPrefix): Generator<void, void> {
-    const { disks, t } = this;
-    const [name, lost] = [nodeName(rival), entryNameOf(entry, t)];
+    const { disks } = this;
+    const [name, lost] = [nodeName(rival), entryNameOf(entry)];
     const copies = () => entryCopySpots(entry, this.disks);
     const crashes = this.#depose();
     this.#startElection(rival, this.#nextTerm);
-    const asks = t("{0} lacks {1}. It times out, and asks for votes.", name, lost);
+    const asks = `${name} lacks ${lost}. It times out, and asks for votes.`;
     this.show([...crashes, asks].join(" "), [], copies());
     const voters = votersFor(this.diskOf(rival), disks).filter(({ id }) => id !== rival);
     const { move, effects } = this.#win(
@@ -178,21 +170,15 @@ export class FilmRecorder extends QuestionGame {
     const holder = nodeName(first.id);
     this.#sendUpTo(rival, first.id, conflict);
     this.show(
-      t(
-        "The log of {1} conflicts with the new leader's at index {2}. {0} sends its own entry for that index.",
-        name,
-        holder,
-        conflict,
-      ),
+      `The log of ${holder} conflicts with the new leader's at index ${conflict}. ${name} sends its own entry for that index.`,
       [],
       copies(),
     );
     this.play(`deliver ${rival} to ${first.id}`);
     this.clearNetwork();
-    const text = t(
-      "A follower deletes an entry that conflicts with the leader's, and all entries after it.",
-    );
-    this.show(t("{0} deletes {1}.", holder, lost), [{ text, section: "§5.3" }], copies());
+    const text =
+      "A follower deletes an entry that conflicts with the leader's, and all entries after it.";
+    this.show(`${holder} deletes ${lost}.`, [{ text, section: "§5.3" }], copies());
     if (others.length === 0) return;
     for (const { id } of others) {
       yield;
@@ -200,7 +186,7 @@ export class FilmRecorder extends QuestionGame {
       this.clearNetwork();
     }
     this.show(
-      t("{0} overwrites the entry on {1}, too.", name, nodeNamesOf(others, t)),
+      `${name} overwrites the entry on ${nodeNamesOf(others)}, too.`,
       [],
       [{ kind: "index", index: entry.length }],
     );
@@ -221,27 +207,20 @@ export class FilmRecorder extends QuestionGame {
 
   /** Collects the votes, and returns the words for that. */
   #win(id: NodeId, voters: readonly NodeId[]): Pick<BoardFrame, "move" | "effects"> {
-    const { t } = this;
     const candidate = this.diskOf(id);
     const granters = this.disks.filter((node) => voters.includes(node.id));
     this.#collect(id, voters);
-    const move = t(
-      "{0} wins term {1} with the votes of {2}, and appends a no-op entry.",
-      nodeName(id),
-      candidate.currentTerm,
-      nodeNamesOf([candidate, ...granters], t),
-    );
-    const effects = candidate.log.length > 0 ? explainVotes(candidate, granters, t) : [];
+    const move = `${nodeName(id)} wins term ${candidate.currentTerm} with the votes of ${nodeNamesOf([candidate, ...granters])}, and appends a no-op entry.`;
+    const effects = candidate.log.length > 0 ? explainVotes(candidate, granters) : [];
     return { move, effects };
   }
 
   /** The leader crashes and comes back, if there is one. Returns the words for that. */
   #depose(): readonly string[] {
-    const { t } = this;
     const leader = this.board.nodes.find(({ role }) => role === "leader")?.id;
     if (leader === undefined) return [];
     this.play(`crash ${leader}`, `restart ${leader}`);
-    return [t("{0} crashes and comes back.", nodeName(leader))];
+    return [`${nodeName(leader)} crashes and comes back.`];
   }
 
   /** The two nodes talk until a request is under way that gives the follower the leader's entry at `index`. */

@@ -1,4 +1,3 @@
-import type { Translate } from "../../../views/wording/index.ts";
 import { electionQuestion } from "./election-question.ts";
 import { entryLossQuestion } from "./entry-loss-question.ts";
 import type { Question, QuestionKind, QuestionMaker } from "./question.ts";
@@ -17,18 +16,18 @@ const makers: Record<QuestionKind, QuestionMaker> = {
 };
 
 /** The question of a seed. Stored answers are marked later, so a seed must give the same question for ever. */
-export function generateQuestion(kind: QuestionKind, seed: number, t: Translate): Question {
-  return makers[kind](seed, t);
+export function generateQuestion(kind: QuestionKind, seed: number): Question {
+  return makers[kind](seed);
 }
 
-export function questionTitleOf(kind: QuestionKind, t: Translate): string {
+export function questionTitleOf(kind: QuestionKind): string {
   const titles: Record<QuestionKind, string> = {
-    election: t("Who can be elected?"),
-    reply: t("What does the node reply?"),
-    repair: t("How is the log repaired?"),
-    together: t("Can these logs coexist?"),
-    safe: t("Which entries are safe?"),
-    lost: t("Can this entry still be lost?"),
+    election: "Who can be elected?",
+    reply: "What does the node reply?",
+    repair: "How is the log repaired?",
+    together: "Can these logs coexist?",
+    safe: "Which entries are safe?",
+    lost: "Can this entry still be lost?",
   };
   return titles[kind];
 }

@@ -1,5 +1,5 @@
 import { unreachable, type LogIndex, type Term } from "../../../raft/index.ts";
-import type { CitedSentence, Translate } from "../../../views/wording/index.ts";
+import type { CitedSentence } from "../../../views/wording/index.ts";
 import { nodeName } from "../../../views/wording/narrator/index.ts";
 import { commonPrefixLength, type GeneratedLog } from "./reachable-states.ts";
 
@@ -62,55 +62,32 @@ export function nodePairsOf(
 }
 
 /** What is wrong with the logs, and then the rule. */
-export function explainLogFlaw(flaw: LogFlaw, t: Translate): readonly CitedSentence[] {
-  return [{ text: flawText(flaw, t), section: "" }, explainLogInvariant(flaw.rule, t)];
+export function explainLogFlaw(flaw: LogFlaw): readonly CitedSentence[] {
+  return [{ text: flawText(flaw), section: "" }, explainLogInvariant(flaw.rule)];
 }
 
-function flawText({ rule, node, index, term, witness }: LogFlaw, t: Translate): string {
+function flawText({ rule, node, index, term, witness }: LogFlaw): string {
   const [name, other] = [nodeName(node.id), nodeName(witness.id)];
   switch (rule) {
     case "falling":
-      return t(
-        "{0} has term {1} at index {2}, after an entry of term {3}.",
-        name,
-        term,
-        index,
-        node.log[index - 2] ?? 0,
-      );
+      return `${name} has term ${term} at index ${index}, after an entry of term ${node.log[index - 2] ?? 0}.`;
     case "matching":
-      return t(
-        "{0} and {1} both have term {2} at index {3}, but differ at index {4}.",
-        name,
-        other,
-        term,
-        index,
-        index - 1,
-      );
+      return `${name} and ${other} both have term ${term} at index ${index}, but differ at index ${index - 1}.`;
     case "start":
-      return t(
-        "Term {0} begins at index {1} on {2}, but at index {3} on {4}.",
-        term,
-        index,
-        name,
-        witness.log.indexOf(term) + 1,
-        other,
-      );
+      return `Term ${term} begins at index ${index} on ${name}, but at index ${witness.log.indexOf(term) + 1} on ${other}.`;
     default:
       return unreachable(rule);
   }
 }
 
-export function explainLogInvariant(rule: LogInvariant, t: Translate): CitedSentence {
+export function explainLogInvariant(rule: LogInvariant): CitedSentence {
   const texts: Record<LogInvariant, string> = {
-    falling: t(
+    falling:
       "Terms never decrease along a log. A leader appends only entries of its own term, and a node that knows a newer term refuses that leader.",
-    ),
-    matching: t(
+    matching:
       "Logs with the same entry agree on all earlier entries. A follower accepts an entry only if the entry before it matches the leader's.",
-    ),
-    start: t(
+    start:
       "A term begins at the same index in every log. It has only one leader, and a follower accepts an entry only if the entry before it matches the leader's.",
-    ),
   };
   return { text: texts[rule], section: "§5.3" };
 }

@@ -1,6 +1,6 @@
 import { RandomGenerator } from "../../../sources/simulator/index.ts";
 import type { Film } from "../pages/practice/index.ts";
-import { joinWithAnd, type CitedSentence, type Translate } from "../../../views/wording/index.ts";
+import { joinWithAnd, type CitedSentence } from "../../../views/wording/index.ts";
 import { nodeName } from "../../../views/wording/narrator/index.ts";
 import { boardOfLogs } from "./board-of-logs.ts";
 import {
@@ -28,19 +28,18 @@ import { FilmRecorder } from "./film-recorder.ts";
  *    - The broken rule. Ids: `falling` (terms decrease within a log), `matching` (two logs have the same term at
  *      an index, and differ before it), `start` (a term begins at different indexes in two logs).
  */
-export function possibleLogsQuestion(seed: number, t: Translate): Question {
+export function possibleLogsQuestion(seed: number): Question {
   const random = new RandomGenerator(seed);
-  const situation = t(
-    "These 3 nodes follow every rule of Raft. Messages can be lost, and nodes can crash and come back.",
-  );
+  const situation =
+    "These 3 nodes follow every rule of Raft. Messages can be lost, and nodes can crash and come back.";
   if (random.happens(0.5)) {
     const { leaderships, nodes } = generatePossible(random);
-    const why = whyPossible(leaderships, t);
+    const why = whyPossible(leaderships);
     return {
       situation,
       board: boardOfLogs(nodes),
-      parts: [possiblePart("yes", why, t)],
-      proof: () => historyFilm(leaderships, t),
+      parts: [possiblePart("yes", why)],
+      proof: () => historyFilm(leaderships),
     };
   }
   const asksWhichLogs = random.happens(0.5);
@@ -49,12 +48,10 @@ export function possibleLogsQuestion(seed: number, t: Translate): Question {
     situation,
     board: boardOfLogs(nodes),
     parts: [
-      possiblePart("no", whyNot(t), t),
-      asksWhichLogs
-        ? whichLogsPart(nodes, flaw, t)
-        : rulePart(shuffled(random, logInvariants), flaw, t),
+      possiblePart("no", whyNot()),
+      asksWhichLogs ? whichLogsPart(nodes, flaw) : rulePart(shuffled(random, logInvariants), flaw),
     ],
-    proof: () => refusalFilm(nodes, flaw, t),
+    proof: () => refusalFilm(nodes, flaw),
   };
 }
 
@@ -117,17 +114,13 @@ function looksSuspicious(nodes: readonly GeneratedLog[]): boolean {
   );
 }
 
-function possiblePart(
-  answer: "yes" | "no",
-  why: readonly CitedSentence[],
-  t: Translate,
-): PartWithAnswer {
+function possiblePart(answer: "yes" | "no", why: readonly CitedSentence[]): PartWithAnswer {
   return {
-    prompt: t("Can these logs occur at the same moment?"),
+    prompt: "Can these logs occur at the same moment?",
     picks: "one",
     options: [
-      { id: "yes", at: null, label: t("Yes") },
-      { id: "no", at: null, label: t("No") },
+      { id: "yes", at: null, label: "Yes" },
+      { id: "no", at: null, label: "No" },
     ],
     marked: [],
     right: [answer],
@@ -137,24 +130,18 @@ function possiblePart(
       [
         {
           picked: ["yes"],
-          text: t("Lost messages and crashes explain many differences between logs, but not all."),
+          text: "Lost messages and crashes explain many differences between logs, but not all.",
         },
         {
           picked: ["no"],
-          text: t(
-            "Logs can have different entries at one index until a leader repairs them (Figure 7).",
-          ),
+          text: "Logs can have different entries at one index until a leader repairs them (Figure 7).",
         },
       ],
     ),
   };
 }
 
-function whichLogsPart(
-  nodes: readonly GeneratedLog[],
-  flaw: LogFlaw,
-  t: Translate,
-): PartWithAnswer {
+function whichLogsPart(nodes: readonly GeneratedLog[], flaw: LogFlaw): PartWithAnswer {
   const right = nodes
     .filter((node) => node === flaw.node || node === flaw.witness)
     .map(({ id }) => id);
@@ -162,85 +149,67 @@ function whichLogsPart(
     (pair) => isInConflict(pair) && findLogFlaws(pair).length === 0,
   );
   return {
-    prompt: t(
+    prompt:
       "Whose log is impossible by itself? If there is no such node: which two nodes have logs that cannot occur together?",
-    ),
     picks: "many",
     options: nodes.map(({ id }) => nodeOption(id)),
     marked: [],
     right,
-    why: explainLogFlaw(flaw, t),
+    why: explainLogFlaw(flaw),
     mistakes: harmless.map((pair) => ({
       picked: pair.map(({ id }) => id),
-      text: t(
-        "These two logs differ, but different leaders can have written their ends (Figure 7).",
-      ),
+      text: "These two logs differ, but different leaders can have written their ends (Figure 7).",
     })),
   };
 }
 
-function rulePart(order: readonly LogInvariant[], flaw: LogFlaw, t: Translate): PartWithAnswer {
+function rulePart(order: readonly LogInvariant[], flaw: LogFlaw): PartWithAnswer {
   const labels: Record<LogInvariant, string> = {
-    falling: t("In one log, an entry has a lower term than the entry before it."),
-    matching: t("Two logs have the same term at one index, but differ before it."),
-    start: t("The entries of one term begin at different indexes in two logs."),
+    falling: "In one log, an entry has a lower term than the entry before it.",
+    matching: "Two logs have the same term at one index, but differ before it.",
+    start: "The entries of one term begin at different indexes in two logs.",
   };
   return {
-    prompt: t("What is wrong with these logs?"),
+    prompt: "What is wrong with these logs?",
     picks: "one",
     options: order.map((id) => ({ id, at: null, label: labels[id] })),
     marked: [],
     right: [flaw.rule],
-    why: explainLogFlaw(flaw, t),
+    why: explainLogFlaw(flaw),
     mistakes: [],
   };
 }
 
 /** It names all rules at once, so that it does not answer the second part. */
-function whyNot(t: Translate): readonly CitedSentence[] {
+function whyNot(): readonly CitedSentence[] {
   return [
-    { text: t("No: some node has an entry that it could never have received."), section: "" },
+    { text: "No: some node has an entry that it could never have received.", section: "" },
     {
-      text: t(
-        "Each term has at most one leader. A follower accepts a leader's entry only if it knows no newer term, and if the entry before it matches the leader's.",
-      ),
+      text: "Each term has at most one leader. A follower accepts a leader's entry only if it knows no newer term, and if the entry before it matches the leader's.",
       section: "§5.3",
     },
-    { text: t("The next part asks what is wrong here."), section: "" },
+    { text: "The next part asks what is wrong here.", section: "" },
   ];
 }
 
-function whyPossible(
-  leaderships: readonly GeneratedLeadership[],
-  t: Translate,
-): readonly CitedSentence[] {
-  const leaders = leaderships.map(({ leader, term }) =>
-    t("{0} in term {1}", nodeName(leader), term),
-  );
+function whyPossible(leaderships: readonly GeneratedLeadership[]): readonly CitedSentence[] {
+  const leaders = leaderships.map(({ leader, term }) => `${nodeName(leader)} in term ${term}`);
   return [
     {
-      text: t(
-        "Yes. They arise if some messages are lost, and the leaders are {0}.",
-        joinWithAnd(leaders, t),
-      ),
+      text: `Yes. They arise if some messages are lost, and the leaders are ${joinWithAnd(leaders)}.`,
       section: "",
     },
     {
-      text: t(
-        "Terms never decrease along these logs, and logs with the same entry agree on all earlier entries.",
-      ),
+      text: "Terms never decrease along these logs, and logs with the same entry agree on all earlier entries.",
       section: "§5.3",
     },
   ];
 }
 
-function* historyFilm(
-  leaderships: readonly GeneratedLeadership[],
-  t: Translate,
-): Generator<void, Film> {
-  const recorder = new FilmRecorder(leaderships[0]?.before ?? [], t, { isStepwise: true });
-  recorder.showStart(t("This run begins with empty logs, and ends with those of the question."));
+function* historyFilm(leaderships: readonly GeneratedLeadership[]): Generator<void, Film> {
+  const recorder = new FilmRecorder(leaderships[0]?.before ?? [], { isStepwise: true });
+  recorder.showStart("This run begins with empty logs, and ends with those of the question.");
   for (const leadership of leaderships) yield* recorder.showLeadership(leadership);
-  const text = t("These are the logs of the question, and every node has followed every rule.");
-  return recorder.film(t("How these logs come about"), [{ text, section: "" }]);
+  const text = "These are the logs of the question, and every node has followed every rule.";
+  return recorder.film("How these logs come about", [{ text, section: "" }]);
 }

@@ -1,7 +1,6 @@
 import { invariant, progressOf, slice, type LogIndex, type NodeId } from "../../../raft/index.ts";
 import { Game, parseScenario, type MessageEnvelope } from "../../../sources/scenario/index.ts";
 import type { Board, BoardFrame, BoardMessage, BoardSpot } from "../pages/practice/index.ts";
-import type { Translate } from "../../../views/wording/index.ts";
 import { boardMessageOf, createBoard, playFrame, type FrameScript } from "../board/index.ts";
 import type { GeneratedLog, GeneratedNode } from "./reachable-states.ts";
 
@@ -18,22 +17,19 @@ interface QuestionGameOptions {
  */
 export class QuestionGame {
   readonly #game: Game;
-  protected readonly t: Translate;
   readonly #hidden: NodeId | null;
   #held: MessageEnvelope | null = null;
 
   constructor(
     start: readonly GeneratedLog[],
-    t: Translate,
     { hidden = null, isStepwise = false }: QuestionGameOptions = {},
   ) {
     this.#game = gameFrom(start, isStepwise ? ["messages of 1 entry"] : []);
-    this.t = t;
     this.#hidden = hidden;
   }
 
   get board(): Board {
-    return this.#shown(createBoard(this.#game, this.t, { isTermsOnly: true }));
+    return this.#shown(createBoard(this.#game, { isTermsOnly: true }));
   }
 
   /** Plays steps of the scenario language, without frames. */
@@ -92,7 +88,7 @@ export class QuestionGame {
 
   frameAfter(script: FrameScript): BoardFrame {
     this.#held = null;
-    const frame = playFrame(this.#game, script, this.t, { isTermsOnly: true });
+    const frame = playFrame(this.#game, script, { isTermsOnly: true });
     return { ...frame, board: this.#shown(frame.board) };
   }
 
@@ -110,7 +106,7 @@ export class QuestionGame {
         })),
       messages: envelopes
         .filter(({ message }) => message.to !== hidden)
-        .map((envelope) => withEntryTerms(envelope, this.t)),
+        .map((envelope) => withEntryTerms(envelope)),
       requests: [],
     };
   }
@@ -134,10 +130,10 @@ export function deliverMoveLine({ message: { from, to }, number }: MessageEnvelo
 }
 
 /** The panel counts the entries of a request. To find a conflict, a student needs their terms. */
-function withEntryTerms(envelope: MessageEnvelope, t: Translate): BoardMessage {
-  const shown = boardMessageOf(envelope, t);
+function withEntryTerms(envelope: MessageEnvelope): BoardMessage {
+  const shown = boardMessageOf(envelope);
   if (envelope.message.kind !== "AppendEntries") return shown;
-  const terms = envelope.message.entries.map(({ term }) => t("term {0}", term));
+  const terms = envelope.message.entries.map(({ term }) => `term ${term}`);
   const fields = shown.fields.map((field) =>
     field[0] === "entries[]" ? (["entries", `[${terms.join(", ")}]`] as const) : field,
   );

@@ -1,5 +1,5 @@
 import type { Board, Film, QuestionPart } from "../pages/practice/index.ts";
-import type { CitedSentence, Translate } from "../../../views/wording/index.ts";
+import type { CitedSentence } from "../../../views/wording/index.ts";
 
 /** The kinds of questions. `lab.jsonc` and files with answers store these ids. */
 export const questionKinds = ["election", "reply", "repair", "together", "safe", "lost"] as const;
@@ -26,5 +26,5 @@ export interface PartWithAnswer extends QuestionPart {
   readonly mistakes: readonly { readonly picked: readonly string[]; readonly text: string }[];
 }
 
-/** Makes the question of a seed. `t` changes only its texts. */
-export type QuestionMaker = (seed: number, t: Translate) => Question;
+/** Makes the question of a seed. */
+export type QuestionMaker = (seed: number) => Question;

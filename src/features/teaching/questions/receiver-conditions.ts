@@ -1,5 +1,5 @@
 import type { Message, NodeId } from "../../../raft/index.ts";
-import type { CitedSentence, Translate } from "../../../views/wording/index.ts";
+import type { CitedSentence } from "../../../views/wording/index.ts";
 import { nodeName } from "../../../views/wording/narrator/index.ts";
 import { isAsUpToDate, type GeneratedNode } from "./reachable-states.ts";
 import { explainVotes } from "./explain-votes.ts";
@@ -25,104 +25,71 @@ export interface ReceiverCondition {
 }
 
 /** The conditions in the order of Figure 2. They only explain the reply, which a real node gives. */
-export function receiverConditions(
-  waiting: PendingRpc,
-  t: Translate,
-): readonly ReceiverCondition[] {
+export function receiverConditions(waiting: PendingRpc): readonly ReceiverCondition[] {
   const { request, sender, receiver } = waiting;
   const term = {
     id: "old-term",
-    label: t("The request comes from an older term"),
+    label: "The request comes from an older term",
     holds: request.term >= receiver.currentTerm,
-    why: [{ text: termText(waiting, t), section: "§5.1" }],
+    why: [{ text: termText(waiting), section: "§5.1" }],
   };
-  if (request.kind === "AppendEntries") return [term, ...entryConditions(request, receiver, t)];
+  if (request.kind === "AppendEntries") return [term, ...entryConditions(request, receiver)];
   const vote = request.term === receiver.currentTerm ? receiver.votedFor : null;
   return [
     term,
     {
       id: "voted",
-      label: t("It has already voted in the request's term"),
+      label: "It has already voted in the request's term",
       holds: vote === null || vote === request.from,
-      why: [{ text: voteText(request, vote, t), section: "§5.2" }],
+      why: [{ text: voteText(request, vote), section: "§5.2" }],
     },
     {
       id: "log",
-      label: t("The candidate's log is less up-to-date"),
+      label: "The candidate's log is less up-to-date",
       holds: isAsUpToDate(sender.log, receiver.log),
-      why: explainVotes(sender, [receiver], t),
+      why: explainVotes(sender, [receiver]),
     },
   ];
 }
 
-function termText(
-  { request: { term }, receiver: { id, currentTerm } }: PendingRpc,
-  t: Translate,
-): string {
+function termText({ request: { term }, receiver: { id, currentTerm } }: PendingRpc): string {
   const name = nodeName(id);
-  if (term === currentTerm)
-    return t("The request has term {0}, and {1} is in the same term.", term, name);
+  if (term === currentTerm) return `The request has term ${term}, and ${name} is in the same term.`;
   if (term > currentTerm) {
-    return t("The request has the newer term {0}, so {1} first moves to that term.", term, name);
+    return `The request has the newer term ${term}, so ${name} first moves to that term.`;
   }
-  return t(
-    "The request has term {0}, but {1} is already in term {2}. It refuses, and replies with its own term.",
-    term,
-    name,
-    currentTerm,
-  );
+  return `The request has term ${term}, but ${name} is already in term ${currentTerm}. It refuses, and replies with its own term.`;
 }
 
-function voteText({ from, to, term }: VoteRequest, vote: NodeId | null, t: Translate): string {
+function voteText({ from, to, term }: VoteRequest, vote: NodeId | null): string {
   const name = nodeName(to);
-  if (vote === null) return t("{0} has not voted in term {1}.", name, term);
+  if (vote === null) return `${name} has not voted in term ${term}.`;
   return vote === from
-    ? t("{0} has voted for the same candidate in this term, and may repeat that vote.", name)
-    : t(
-        "{0} has voted for {1} in this term, so it refuses every other candidate.",
-        name,
-        nodeName(vote),
-      );
+    ? `${name} has voted for the same candidate in this term, and may repeat that vote.`
+    : `${name} has voted for ${nodeName(vote)} in this term, so it refuses every other candidate.`;
 }
 
 function entryConditions(
   { prevLogIndex, prevLogTerm }: EntriesRequest,
   { id, log }: GeneratedNode,
-  t: Translate,
 ): readonly ReceiverCondition[] {
   const name = nodeName(id);
   const term = log[prevLogIndex - 1];
-  const missing = t(
-    "prevLogIndex is {0}, but the log of {1} ends at index {2}. So it refuses.",
-    prevLogIndex,
-    name,
-    log.length,
-  );
+  const missing = `prevLogIndex is ${prevLogIndex}, but the log of ${name} ends at index ${log.length}. So it refuses.`;
   const compared = (own: number) =>
     own === prevLogTerm
-      ? t(
-          "At prevLogIndex {0}, {1} has an entry of term {2}. That is prevLogTerm, so it accepts the request.",
-          prevLogIndex,
-          name,
-          own,
-        )
-      : t(
-          "At prevLogIndex {0}, {1} has an entry of term {2}. But prevLogTerm is {3}, so it refuses.",
-          prevLogIndex,
-          name,
-          own,
-          prevLogTerm,
-        );
+      ? `At prevLogIndex ${prevLogIndex}, ${name} has an entry of term ${own}. That is prevLogTerm, so it accepts the request.`
+      : `At prevLogIndex ${prevLogIndex}, ${name} has an entry of term ${own}. But prevLogTerm is ${prevLogTerm}, so it refuses.`;
   return [
     {
       id: "no-entry",
-      label: t("Its log has no entry at prevLogIndex"),
+      label: "Its log has no entry at prevLogIndex",
       holds: term !== undefined,
       why: term === undefined ? [{ text: missing, section: "§5.3" }] : [],
     },
     {
       id: "other-term",
-      label: t("Its entry at prevLogIndex has another term"),
+      label: "Its entry at prevLogIndex has another term",
       holds: term === undefined || term === prevLogTerm,
       why: term === undefined ? [] : [{ text: compared(term), section: "§5.3" }],
     },

@@ -1,6 +1,6 @@
 import { invariant, type NodeId, type Term } from "../../../raft/index.ts";
 import type { BoardSpot, Film } from "../pages/practice/index.ts";
-import type { CitedSentence, Translate } from "../../../views/wording/index.ts";
+import type { CitedSentence } from "../../../views/wording/index.ts";
 import { nodeName } from "../../../views/wording/narrator/index.ts";
 import { explainLogInvariant, type LogFlaw } from "./log-flaws.ts";
 import { commonPrefixLength, type GeneratedLog } from "./reachable-states.ts";
@@ -10,11 +10,7 @@ import { FilmRecorder } from "./film-recorder.ts";
  * Starts from three logs that can occur, in which the node has all entries before the flaw. The leader of
  * the flaw's term then sends its entries, and the node refuses them.
  */
-export function* refusalFilm(
-  nodes: readonly GeneratedLog[],
-  flaw: LogFlaw,
-  t: Translate,
-): Generator<void, Film> {
+export function* refusalFilm(nodes: readonly GeneratedLog[], flaw: LogFlaw): Generator<void, Film> {
   const { node, index, term, witness } = flaw;
   const others = nodes.filter((each) => each !== node);
   const leader = others.find((each) => each === witness) ?? others[0];
@@ -34,15 +30,15 @@ export function* refusalFilm(
     );
     return { id, log: id === leader.id ? base : shared, currentTerm: term - 1 };
   });
-  const recorder = new FilmRecorder(start, t);
+  const recorder = new FilmRecorder(start);
   yield;
   const scene = { recorder, flaw, leader: leader.id, voter: voter.id };
-  if (flaw.rule === "falling") showStaleLeader(scene, Math.max(...kept), t);
-  else showMismatch(scene, t);
-  const text = t("{0} cannot get the log of the question in this way.", nodeName(node.id));
-  return recorder.film(t("A node refuses the step that these logs need"), [
+  if (flaw.rule === "falling") showStaleLeader(scene, Math.max(...kept));
+  else showMismatch(scene);
+  const text = `${nodeName(node.id)} cannot get the log of the question in this way.`;
+  return recorder.film("A node refuses the step that these logs need", [
     { text, section: "" },
-    explainLogInvariant(flaw.rule, t),
+    explainLogInvariant(flaw.rule),
   ]);
 }
 
@@ -53,7 +49,7 @@ interface RefusalScene {
   readonly voter: NodeId;
 }
 
-function showStaleLeader(scene: RefusalScene, newerTerm: Term, t: Translate): void {
+function showStaleLeader(scene: RefusalScene, newerTerm: Term): void {
   const { recorder, flaw, leader, voter } = scene;
   recorder.elect(leader, flaw.term, [voter]);
   recorder.fill(leader, flaw.index);
@@ -61,71 +57,42 @@ function showStaleLeader(scene: RefusalScene, newerTerm: Term, t: Translate): vo
   // out once more, because a vote for itself in that very term would contradict this.
   recorder.raiseTerm(voter, newerTerm + 1);
   recorder.play(`crash ${voter}`, `restart ${voter}`, "lose all to all");
-  showStart(scene, t);
-  const text = t(
-    "{0} is in term {1}, so it rejects a request from term {2}.",
-    nodeName(flaw.node.id),
-    newerTerm,
-    flaw.term,
-  );
-  showRefusal(scene, { text, section: "§5.1" }, t);
+  showStart(scene);
+  const text = `${nodeName(flaw.node.id)} is in term ${newerTerm}, so it rejects a request from term ${flaw.term}.`;
+  showRefusal(scene, { text, section: "§5.1" });
 }
 
-function showMismatch(scene: RefusalScene, t: Translate): void {
+function showMismatch(scene: RefusalScene): void {
   const { recorder, flaw, leader, voter } = scene;
   const { node, term, witness } = flaw;
   const first = witness.log.indexOf(term) + 1;
-  showStart(scene, t);
+  showStart(scene);
   recorder.showElection(leader, term, [voter]);
-  const text = t(
-    "The request needs an entry of term {0} at index {1}, just before the new one. {2} has no such entry.",
-    witness.log[first - 2] ?? 0,
-    first - 1,
-    nodeName(node.id),
-  );
-  showRefusal(scene, { text, section: "§5.3" }, t);
+  const text = `The request needs an entry of term ${witness.log[first - 2] ?? 0} at index ${first - 1}, just before the new one. ${nodeName(node.id)} has no such entry.`;
+  showRefusal(scene, { text, section: "§5.3" });
   recorder.play(`talk ${leader} ${node.id}`, "lose all to all");
   recorder.show(
-    t(
-      "{0} goes back, and sends earlier entries too. {1} now has an entry of term {2}, but only after the same entries as the leader.",
-      nodeName(leader),
-      nodeName(node.id),
-      term,
-    ),
+    `${nodeName(leader)} goes back, and sends earlier entries too. ${nodeName(node.id)} now has an entry of term ${term}, but only after the same entries as the leader.`,
     [],
     [{ kind: "entry", node: node.id, index: first }],
   );
 }
 
-function showStart({ recorder, flaw: { node, index, term } }: RefusalScene, t: Translate): void {
-  const text = t(
-    "This run begins earlier, with logs that can occur. To get its log of the question, {0} needs an entry of term {1} at index {2}.",
-    nodeName(node.id),
-    term,
-    index,
-  );
+function showStart({ recorder, flaw: { node, index, term } }: RefusalScene): void {
+  const text = `This run begins earlier, with logs that can occur. To get its log of the question, ${nodeName(node.id)} needs an entry of term ${term} at index ${index}.`;
   recorder.showStart(text, [{ kind: "node", node: node.id }]);
 }
 
-function showRefusal(
-  { recorder, flaw, leader, voter }: RefusalScene,
-  why: CitedSentence,
-  t: Translate,
-): void {
+function showRefusal({ recorder, flaw, leader, voter }: RefusalScene, why: CitedSentence): void {
   const { id } = flaw.node;
   const underWay = (): readonly BoardSpot[] =>
     recorder.board.messages.map(({ key }) => ({ kind: "message", key }));
   recorder.play(`wake ${leader}`, `lose ${leader} to ${voter}`);
   recorder.show(
-    t(
-      "{0}, the leader of term {1}, sends AppendEntries to {2}.",
-      nodeName(leader),
-      flaw.term,
-      nodeName(id),
-    ),
+    `${nodeName(leader)}, the leader of term ${flaw.term}, sends AppendEntries to ${nodeName(id)}.`,
     [],
     underWay(),
   );
   recorder.play(`deliver ${leader} to ${id}`);
-  recorder.show(t("{0} refuses, and its log stays as it is.", nodeName(id)), [why], underWay());
+  recorder.show(`${nodeName(id)} refuses, and its log stays as it is.`, [why], underWay());
 }

@@ -1,7 +1,6 @@
 import { invariant, type LogIndex, type Message, type Term } from "../../../raft/index.ts";
 import { RandomGenerator } from "../../../sources/simulator/index.ts";
 import type { BoardFrame, Film } from "../pages/practice/index.ts";
-import type { Translate } from "../../../views/wording/index.ts";
 import { nodeName } from "../../../views/wording/narrator/index.ts";
 import {
   canSenderLead,
@@ -28,9 +27,9 @@ import { QuestionGame } from "./question-game.ts";
  * 1. The last index at which the logs agree. Ids: `1` …, and `none`.
  * 2. The entries that the marked follower deletes. Ids: `n2:4` …, and `none`.
  */
-export function repairQuestion(seed: number, t: Translate): Question {
+export function repairQuestion(seed: number): Question {
   const nodes = generateLogs(new RandomGenerator(seed));
-  const game = staged(nodes, t);
+  const game = staged(nodes);
   const { board } = game;
   const [leader, follower] = [game.diskOf(nodes.sender.id), game.diskOf(nodes.receiver.id)];
   game.play(`wake ${leader.id}`, `talk ${leader.id} ${follower.id}`);
@@ -40,15 +39,10 @@ export function repairQuestion(seed: number, t: Translate): Question {
     kept: commonPrefixLength(follower.log, game.diskOf(follower.id).log),
   };
   return {
-    situation: t(
-      "{0} has just been elected in term {1}, and has appended the no-op entry of this term. It stays leader, and sends AppendEntries to {2} until their logs are the same. The other nodes are not shown.",
-      nodeName(leader.id),
-      leader.currentTerm,
-      nodeName(follower.id),
-    ),
+    situation: `${nodeName(leader.id)} has just been elected in term ${leader.currentTerm}, and has appended the no-op entry of this term. It stays leader, and sends AppendEntries to ${nodeName(follower.id)} until their logs are the same. The other nodes are not shown.`,
     board,
-    parts: [agreementPart(repair, t), deletionPart(repair, t)],
-    proof: () => proofOf(staged(nodes, t), repair, t),
+    parts: [agreementPart(repair), deletionPart(repair)],
+    proof: () => proofOf(staged(nodes), repair),
   };
 }
 
@@ -83,8 +77,8 @@ function generateLogs(random: RandomGenerator): RequestNodes {
   );
 }
 
-function staged(nodes: RequestNodes, t: Translate): QuestionGame {
-  const game = new QuestionGame([nodes.sender, nodes.receiver, nodes.third], t, {
+function staged(nodes: RequestNodes): QuestionGame {
+  const game = new QuestionGame([nodes.sender, nodes.receiver, nodes.third], {
     hidden: nodes.third.id,
   });
   electSender(game, nodes, false);
@@ -92,51 +86,35 @@ function staged(nodes: RequestNodes, t: Translate): QuestionGame {
   return game;
 }
 
-function agreementPart({ leader, follower, kept }: Repair, t: Translate): PartWithAnswer {
+function agreementPart({ leader, follower, kept }: Repair): PartWithAnswer {
   const right = [kept === 0 ? "none" : String(kept)];
   const shorter = Math.min(leader.log.length, follower.log.length);
   const same =
     kept === 0
-      ? t("The logs agree nowhere.")
-      : t(
-          "The logs agree up to index {0}: both have an entry of term {1} there.",
-          kept,
-          follower.log[kept - 1] ?? 0,
-        );
+      ? "The logs agree nowhere."
+      : `The logs agree up to index ${kept}: both have an entry of term ${follower.log[kept - 1] ?? 0} there.`;
   const next =
     kept === follower.log.length
-      ? t("The log of {0} ends there.", nodeName(follower.id))
-      : t(
-          "At index {0}, {1} has term {2}, but {3} has term {4}.",
-          kept + 1,
-          nodeName(leader.id),
-          leader.log[kept] ?? 0,
-          nodeName(follower.id),
-          follower.log[kept] ?? 0,
-        );
+      ? `The log of ${nodeName(follower.id)} ends there.`
+      : `At index ${kept + 1}, ${nodeName(leader.id)} has term ${leader.log[kept] ?? 0}, but ${nodeName(follower.id)} has term ${follower.log[kept] ?? 0}.`;
   return {
-    prompt: t("Which is the last index at which the two logs agree?"),
+    prompt: "Which is the last index at which the two logs agree?",
     picks: "one",
-    options: [...indexOptions(Math.max(leader.log.length, follower.log.length), t), noneOption(t)],
+    options: [...indexOptions(Math.max(leader.log.length, follower.log.length)), noneOption()],
     marked: [],
     right,
     why: [{ text: `${same} ${next}`, section: "§5.3" }],
     mistakes: distinctWrongAnswers(right, [
       {
         picked: [String(shorter)],
-        text: t(
-          "The same index is not enough. Two entries agree only if they have the same term, too.",
-        ),
+        text: "The same index is not enough. Two entries agree only if they have the same term, too.",
       },
-      {
-        picked: [String(kept + 1)],
-        text: t("This is the first index at which the logs differ."),
-      },
+      { picked: [String(kept + 1)], text: "This is the first index at which the logs differ." },
     ]),
   };
 }
 
-function deletionPart({ leader, follower, kept }: Repair, t: Translate): PartWithAnswer {
+function deletionPart({ leader, follower, kept }: Repair): PartWithAnswer {
   const { id: node, log } = follower;
   const name = nodeName(node);
   const idsOf = (indexes: readonly LogIndex[]) =>
@@ -146,26 +124,18 @@ function deletionPart({ leader, follower, kept }: Repair, t: Translate): PartWit
   const isNewer = (index: LogIndex) => termOf(follower, index) > termOf(leader, index);
   const text =
     deleted.length === 0
-      ? t(
-          "{0} deletes nothing, because none of its entries conflicts with the leader's. It only appends, from index {1} on.",
-          name,
-          kept + 1,
-        )
-      : t(
-          "{0} deletes its log from index {1} on, because its entry there conflicts with the leader's. Then it appends the leader's entries.",
-          name,
-          kept + 1,
-        );
+      ? `${name} deletes nothing, because none of its entries conflicts with the leader's. It only appends, from index ${kept + 1} on.`
+      : `${name} deletes its log from index ${kept + 1} on, because its entry there conflicts with the leader's. Then it appends the leader's entries.`;
   return {
-    prompt: t("Which entries does {0} delete?", name),
+    prompt: `Which entries does ${name} delete?`,
     picks: "many",
     options: [
       ...indexesAfter(0, log.length).map((index) => ({
         id: `${node}:${index}`,
         at: { kind: "entry", node, index } as const,
-        label: t("Entry {0} of {1}", index, name),
+        label: `Entry ${index} of ${name}`,
       })),
-      noneOption(t),
+      noneOption(),
     ],
     marked: [{ kind: "node", node }],
     right,
@@ -173,29 +143,23 @@ function deletionPart({ leader, follower, kept }: Repair, t: Translate): PartWit
     mistakes: distinctWrongAnswers(right, [
       {
         picked: idsOf(indexesAfter(0, log.length)),
-        text: t(
-          "The follower keeps the entries on which the logs agree. It need not start from an empty log.",
-        ),
+        text: "The follower keeps the entries on which the logs agree. It need not start from an empty log.",
       },
       {
         picked: idsOf(deleted.filter((index) => index <= leader.log.length)),
-        text: t("All entries after a conflict are deleted, even beyond the leader's last index."),
+        text: "All entries after a conflict are deleted, even beyond the leader's last index.",
       },
       {
         picked: idsOf(indexesAfter(leader.log.length, log.length)),
-        text: t(
-          "An entry does not stay just because the leader has one at the same index. Their terms must be the same.",
-        ),
+        text: "An entry does not stay just because the leader has one at the same index. Their terms must be the same.",
       },
       {
         picked: idsOf(deleted.filter((index) => index > leader.log.length || !isNewer(index))),
-        text: t(
-          "A newer term does not save an entry. In a conflict, the leader's entry always wins.",
-        ),
+        text: "A newer term does not save an entry. In a conflict, the leader's entry always wins.",
       },
       {
         picked: ["none"],
-        text: t("The leader overwrites a follower's log, however long that log is."),
+        text: "The leader overwrites a follower's log, however long that log is.",
       },
     ]),
   };
@@ -206,14 +170,14 @@ function termOf({ log }: GeneratedNode, index: LogIndex): Term {
 }
 
 /** Each request takes two frames: the leader sends it, and the follower compares one entry. */
-function* proofOf(game: QuestionGame, repair: Repair, t: Translate): Generator<void, Film> {
+function* proofOf(game: QuestionGame, repair: Repair): Generator<void, Film> {
   const { leader, follower, kept } = repair;
   const [from, to] = [nodeName(leader.id), nodeName(follower.id)];
   const frames = [game.firstFrame()];
   let step = {
     line: `wake ${leader.id}`,
-    caption: t("{0} sends AppendEntries", from),
-    why: t("A new leader first assumes that the follower lacks only the no-op."),
+    caption: `${from} sends AppendEntries`,
+    why: "A new leader first assumes that the follower lacks only the no-op.",
   };
   for (;;) {
     game.play(step.line);
@@ -222,8 +186,8 @@ function* proofOf(game: QuestionGame, repair: Repair, t: Translate): Generator<v
     const { prevLogIndex: index, prevLogTerm } = request;
     const condition =
       index === 0
-        ? t("The request begins at index 1, so no earlier entry has to match.")
-        : t("The request fits only if {0} has term {1} at index {2}.", to, prevLogTerm, index);
+        ? "The request begins at index 1, so no earlier entry has to match."
+        : `The request fits only if ${to} has term ${prevLogTerm} at index ${index}.`;
     const sent: BoardFrame = {
       board: game.board,
       move: step.caption,
@@ -234,27 +198,23 @@ function* proofOf(game: QuestionGame, repair: Repair, t: Translate): Generator<v
       marked: index === 0 ? [] : [{ kind: "index", index }],
     };
     const lines = [`deliver ${leader.id} to ${follower.id}`];
-    frames.push(sent, game.frameAfter({ lines, caption: t("The request arrives at {0}", to) }));
+    frames.push(sent, game.frameAfter({ lines, caption: `The request arrives at ${to}` }));
     const reply = game.newest(follower.id, leader.id).message;
     invariant(reply.kind === "AppendEntriesReply", "the follower replies");
     if (reply.outcome.success) break;
     step = {
       line: `deliver ${follower.id} to ${leader.id}`,
-      caption: t("{0} gets the refusal, and tries further back", from),
-      why: hintText(repair, reply.outcome, t),
+      caption: `${from} gets the refusal, and tries further back`,
+      why: hintText(repair, reply.outcome),
     };
     yield;
   }
   const text =
     kept === 0
-      ? t("The logs are the same now. {0} has kept none of its entries.", to)
-      : t(
-          "The logs are the same now. {0} has kept its entries up to index {1}, where the logs agreed.",
-          to,
-          kept,
-        );
+      ? `The logs are the same now. ${to} has kept none of its entries.`
+      : `The logs are the same now. ${to} has kept its entries up to index ${kept}, where the logs agreed.`;
   const conclusion = [{ text, section: "§5.3" }];
-  return { title: t("{0} repairs the log of {1}", from, to), frames, conclusion };
+  return { title: `${from} repairs the log of ${to}`, frames, conclusion };
 }
 
 type Refusal = Extract<
@@ -263,32 +223,12 @@ type Refusal = Extract<
 >;
 
 /** Our nodes use the shortcut at the end of §5.3, so a leader can go back by more than one entry. */
-function hintText(
-  { leader, follower }: Repair,
-  { conflictTerm, conflictIndex }: Refusal,
-  t: Translate,
-): string {
+function hintText({ leader, follower }: Repair, { conflictTerm, conflictIndex }: Refusal): string {
   const [from, to] = [nodeName(leader.id), nodeName(follower.id)];
   if (conflictTerm === null) {
-    return t(
-      "The refusal says that the log of {0} ends at index {1}. So {2} goes back to there.",
-      to,
-      conflictIndex - 1,
-      from,
-    );
+    return `The refusal says that the log of ${to} ends at index ${conflictIndex - 1}. So ${from} goes back to there.`;
   }
   return leader.log.includes(conflictTerm)
-    ? t(
-        "The refusal says that {0} has term {1} there. So {2} goes back to its own last entry of that term.",
-        to,
-        conflictTerm,
-        from,
-      )
-    : t(
-        "The refusal says that {0} has term {1} from index {2} on. {3} has no entry of that term, so it goes back past all of them.",
-        to,
-        conflictTerm,
-        conflictIndex,
-        from,
-      );
+    ? `The refusal says that ${to} has term ${conflictTerm} there. So ${from} goes back to its own last entry of that term.`
+    : `The refusal says that ${to} has term ${conflictTerm} from index ${conflictIndex} on. ${from} has no entry of that term, so it goes back past all of them.`;
 }

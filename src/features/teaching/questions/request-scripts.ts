@@ -1,6 +1,5 @@
 import type { MessageEnvelope } from "../../../sources/scenario/index.ts";
 import type { RandomGenerator } from "../../../sources/simulator/index.ts";
-import type { Translate } from "../../../views/wording/index.ts";
 import {
   canSenderLead,
   electSender,
@@ -22,7 +21,7 @@ export interface RequestScript {
 }
 
 /** Half of the requests are refused, each by exactly one rule of Figure 2. */
-export function generateRequestScript(random: RandomGenerator, t: Translate): RequestScript {
+export function generateRequestScript(random: RandomGenerator): RequestScript {
   const votes = [
     staleVote,
     spentVote,
@@ -39,7 +38,7 @@ export function generateRequestScript(random: RandomGenerator, t: Translate): Re
     replacedEntries,
     delayedEntries,
   ];
-  return pickRandom(random, [...votes, ...entries])(random, t);
+  return pickRandom(random, [...votes, ...entries])(random);
 }
 
 /** All three nodes begin in the same term, so that every vote of the receiver is given in the game. */
@@ -77,27 +76,24 @@ function rivals(
   return { kind: "RequestVote", nodes, play } as const;
 }
 
-function staleVote(random: RandomGenerator, t: Translate): RequestScript {
+function staleVote(random: RandomGenerator): RequestScript {
   const nodes = generateVoters(random, (each) => isSenderFit(each) && !isThirdFit(each));
   return {
     ...rivals(nodes, { third: 2, sender: 1 }),
-    correction: t(
+    correction:
       "The terms are compared first. In an old term, even an up-to-date log wins no vote.",
-    ),
   };
 }
 
-function spentVote(random: RandomGenerator, t: Translate): RequestScript {
+function spentVote(random: RandomGenerator): RequestScript {
   const nodes = generateVoters(random, (each) => isSenderFit(each) && isThirdFit(each));
   return {
     ...rivals(nodes, { third: 1, sender: 1 }),
-    correction: t(
-      "An up-to-date log is not enough. A node never takes back its vote within a term.",
-    ),
+    correction: "An up-to-date log is not enough. A node never takes back its vote within a term.",
   };
 }
 
-function candidateBehind(random: RandomGenerator, t: Translate): RequestScript {
+function candidateBehind(random: RandomGenerator): RequestScript {
   const isLonger = random.happens(0.5);
   const isNewerTerm = random.happens(0.6);
   const nodes = generateVoters(
@@ -109,21 +105,20 @@ function candidateBehind(random: RandomGenerator, t: Translate): RequestScript {
   );
   return {
     ...rivals(nodes, { third: 1, sender: isNewerTerm ? 2 : 1 }),
-    correction: t(
+    correction:
       "A high term or a long log is not enough. The voter compares the last entries of the two logs.",
-    ),
   };
 }
 
-function voteOfOlderTerm(random: RandomGenerator, t: Translate): RequestScript {
+function voteOfOlderTerm(random: RandomGenerator): RequestScript {
   const nodes = generateVoters(random, (each) => isSenderFit(each) && isThirdFit(each));
   return {
     ...rivals(nodes, { third: 1, sender: 2 }),
-    correction: t("A vote counts only in its term. In a newer term the node can vote again."),
+    correction: "A vote counts only in its term. In a newer term the node can vote again.",
   };
 }
 
-function repeatedVote(random: RandomGenerator, t: Translate): RequestScript {
+function repeatedVote(random: RandomGenerator): RequestScript {
   const nodes = generateVoters(random, isSenderFit);
   const { sender, receiver } = nodes;
   return {
@@ -133,13 +128,12 @@ function repeatedVote(random: RandomGenerator, t: Translate): RequestScript {
       game.play(`wake ${sender.id}`);
       return game.deliver(sender.id, receiver.id);
     },
-    correction: t(
+    correction:
       "The node has voted, but for this very candidate. Its first reply may have been lost.",
-    ),
   };
 }
 
-function shortCandidate(random: RandomGenerator, t: Translate): RequestScript {
+function shortCandidate(random: RandomGenerator): RequestScript {
   const isShorter = random.happens(0.6);
   const nodes = generateVoters(
     random,
@@ -147,9 +141,8 @@ function shortCandidate(random: RandomGenerator, t: Translate): RequestScript {
   );
   return {
     ...rivals(nodes, { third: 1, sender: 1 }),
-    correction: t(
+    correction:
       "The candidate's log need not be longer than the voter's, only at least as up-to-date.",
-    ),
   };
 }
 
@@ -182,7 +175,7 @@ function firstRequest(random: RandomGenerator, nodes: RequestNodes) {
   return { kind: "AppendEntries", nodes, play } as const;
 }
 
-function staleLeader(random: RandomGenerator, t: Translate): RequestScript {
+function staleLeader(random: RandomGenerator): RequestScript {
   const nodes = generateLeader(random, (each) => agreedIn(each) === each.sender.log.length);
   const first = firstRequest(random, nodes);
   return {
@@ -193,28 +186,26 @@ function staleLeader(random: RandomGenerator, t: Translate): RequestScript {
       game.deliver(nodes.third.id, nodes.receiver.id);
       return request;
     },
-    correction: t("It is not enough that the logs match. The terms are compared first."),
+    correction: "It is not enough that the logs match. The terms are compared first.",
   };
 }
 
-function missingEntry(random: RandomGenerator, t: Translate): RequestScript {
+function missingEntry(random: RandomGenerator): RequestScript {
   const nodes = generateLeader(random, (each) => leadOfSender(each) > 0);
   return {
     ...firstRequest(random, nodes),
-    correction: t("A log never has a hole. The follower must have the entry before the new ones."),
+    correction: "A log never has a hole. The follower must have the entry before the new ones.",
   };
 }
 
-function conflictingEntry(random: RandomGenerator, t: Translate): RequestScript {
+function conflictingEntry(random: RandomGenerator): RequestScript {
   const nodes = generateLeader(
     random,
     (each) => leadOfSender(each) <= 0 && agreedIn(each) < each.sender.log.length,
   );
   return {
     ...firstRequest(random, nodes),
-    correction: t(
-      "It is not enough to have an entry at prevLogIndex. Its term must be prevLogTerm.",
-    ),
+    correction: "It is not enough to have an entry at prevLogIndex. Its term must be prevLogTerm.",
   };
 }
 
@@ -240,25 +231,23 @@ function fittingRequest(random: RandomGenerator, fits: (nodes: RequestNodes) => 
   return { ...first, play };
 }
 
-function newEntries(random: RandomGenerator, t: Translate): RequestScript {
+function newEntries(random: RandomGenerator): RequestScript {
   return {
     ...fittingRequest(random, (each) => agreedIn(each) === each.receiver.log.length),
-    correction: t(
+    correction:
       "The follower's log may lag behind the leader's. Only the entry at prevLogIndex must match.",
-    ),
   };
 }
 
-function replacedEntries(random: RandomGenerator, t: Translate): RequestScript {
+function replacedEntries(random: RandomGenerator): RequestScript {
   return {
     ...fittingRequest(random, (each) => agreedIn(each) < each.receiver.log.length),
-    correction: t(
+    correction:
       "A conflict after prevLogIndex is no reason to refuse. The follower deletes such entries.",
-    ),
   };
 }
 
-function delayedEntries(random: RandomGenerator, t: Translate): RequestScript {
+function delayedEntries(random: RandomGenerator): RequestScript {
   const [replicated, unsent] = [1 + random.below(2), random.below(3)];
   const nodes = generateLeader(random, () => true, replicated + unsent);
   const { sender, receiver } = nodes;
@@ -272,8 +261,7 @@ function delayedEntries(random: RandomGenerator, t: Translate): RequestScript {
       submit(game, nodes, unsent);
       return request;
     },
-    correction: t(
+    correction:
       "A follower does not refuse entries that it has already. Only the entry at prevLogIndex must match.",
-    ),
   };
 }

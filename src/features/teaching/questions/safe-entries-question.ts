@@ -1,7 +1,7 @@
 import { invariant, majorityOf, type LogIndex, type NodeId } from "../../../raft/index.ts";
 import { RandomGenerator } from "../../../sources/simulator/index.ts";
 import type { AnswerOption, Film } from "../pages/practice/index.ts";
-import type { CitedSentence, Translate } from "../../../views/wording/index.ts";
+import type { CitedSentence } from "../../../views/wording/index.ts";
 import { nodeName } from "../../../views/wording/narrator/index.ts";
 import { boardOfLogs, withMatchIndexes } from "./board-of-logs.ts";
 import { distinctWrongAnswers, noneOption, orNone } from "./answer-options.ts";
@@ -30,18 +30,14 @@ import {
  *
  * Ids in both parts: the leader's entries, such as `n2:4` for index 4 of the leader `n2`, and `none`.
  */
-export function safeEntriesQuestion(seed: number, t: Translate): Question {
+export function safeEntriesQuestion(seed: number): Question {
   const asked = generateCase(new RandomGenerator(seed));
   const { leader, term, after } = asked.leadership;
   return {
-    situation: t(
-      "{0} leads term {1}, and no message is under way. A matchIndex is the last index for which that follower's reply has reached the leader. Replies can be lost.",
-      nodeName(leader),
-      term,
-    ),
-    board: withMatchIndexes(boardOfLogs(after, leader), asked.matchIndexOf, t),
-    parts: [committedPart(asked, t), safePart(asked, t)],
-    proof: () => proofOf(asked, t),
+    situation: `${nodeName(leader)} leads term ${term}, and no message is under way. A matchIndex is the last index for which that follower's reply has reached the leader. Replies can be lost.`,
+    board: withMatchIndexes(boardOfLogs(after, leader), asked.matchIndexOf),
+    parts: [committedPart(asked), safePart(asked)],
+    proof: () => proofOf(asked),
   };
 }
 
@@ -147,13 +143,13 @@ function caseOf(
   return { leadership, unheard, matchIndexOf, onAll, onMajority, acknowledged, committed, safe };
 }
 
-function optionsOf({ leader, log }: GeneratedLeadership, t: Translate): readonly AnswerOption[] {
+function optionsOf({ leader, log }: GeneratedLeadership): readonly AnswerOption[] {
   const entries = log.map((term, at): AnswerOption => {
     const index = at + 1;
-    const label = t("Entry {0} of term {1}", index, term);
+    const label = `Entry ${index} of term ${term}`;
     return { id: `${leader}:${index}`, at: { kind: "entry", node: leader, index }, label };
   });
-  return [...entries, noneOption(t)];
+  return [...entries, noneOption()];
 }
 
 /** The ids of the leader's entries up to `last`, without the first `skipped`. */
@@ -169,106 +165,85 @@ function upTo(
 function countingMistakes(
   { leadership, onAll }: LeaderProgress,
   last: LogIndex,
-  t: Translate,
 ): PartWithAnswer["mistakes"] {
   const { log, term } = leadership;
   const ownTermOnly = {
     picked: upTo(leadership, last, log.indexOf(term)),
-    text: t("The earlier entries count too, whatever their terms."),
+    text: "The earlier entries count too, whatever their terms.",
   };
-  const onAllOnly = {
-    picked: upTo(leadership, onAll),
-    text: t("An entry need not be on all nodes."),
-  };
+  const onAllOnly = { picked: upTo(leadership, onAll), text: "An entry need not be on all nodes." };
   return [
     ...(log[last - 1] === term ? [ownTermOnly] : []),
     ...(onAll < last ? [onAllOnly] : []),
     {
       picked: upTo(leadership, log.length),
-      text: t("It is not enough that the leader has an entry. The leader can crash."),
+      text: "It is not enough that the leader has an entry. The leader can crash.",
     },
   ];
 }
 
-function committedPart(asked: LeaderProgress, t: Translate): PartWithAnswer {
+function committedPart(asked: LeaderProgress): PartWithAnswer {
   const { leadership, onAll, onMajority, acknowledged, committed } = asked;
   const right = upTo(leadership, committed);
   const onEveryNode = {
     picked: upTo(leadership, onAll),
-    text: t(
-      "What is on every node is safe, as §5.4.2 notes. But this leader does not know it, and the commit rule makes no use of it.",
-    ),
+    text: "What is on every node is safe, as §5.4.2 notes. But this leader does not know it, and the commit rule makes no use of it.",
   };
   return {
-    prompt: t(
-      "The commit index of {0} is still 0. Which entries does it commit now, by the commit rule of the paper's Figure 2?",
-      nodeName(leadership.leader),
-    ),
+    prompt: `The commit index of ${nodeName(leadership.leader)} is still 0. Which entries does it commit now, by the commit rule of the paper's Figure 2?`,
     picks: "many",
-    options: optionsOf(leadership, t),
+    options: optionsOf(leadership),
     marked: [{ kind: "node", node: leadership.leader }],
     right,
-    why: whyCommitted(asked, t),
+    why: whyCommitted(asked),
     mistakes: distinctWrongAnswers(right, [
       ...(onAll > committed ? [onEveryNode] : []),
       {
         picked: upTo(leadership, acknowledged),
-        text: t("A majority is not enough for an entry of an earlier term (Figure 8)."),
+        text: "A majority is not enough for an entry of an earlier term (Figure 8).",
       },
       {
         picked: upTo(leadership, onMajority),
-        text: t("The leader cannot see the followers' logs. It counts only by matchIndex."),
+        text: "The leader cannot see the followers' logs. It counts only by matchIndex.",
       },
-      ...countingMistakes(asked, committed, t),
+      ...countingMistakes(asked, committed),
     ]),
   };
 }
 
-function whyCommitted(
-  { leadership, acknowledged, committed }: LeaderProgress,
-  t: Translate,
-): readonly CitedSentence[] {
+function whyCommitted({
+  leadership,
+  acknowledged,
+  committed,
+}: LeaderProgress): readonly CitedSentence[] {
   const [name, last] = [
     nodeName(leadership.leader),
-    entryNameOf(leadership.log.slice(0, acknowledged), t),
+    entryNameOf(leadership.log.slice(0, acknowledged)),
   ];
   const text =
     committed > 0
-      ? t(
-          "{0} commits up to index {1}. It counts a majority for {2}, its own copy included, and that entry is from its current term.",
-          name,
-          committed,
-          last,
-        )
-      : t(
-          "{0} commits nothing. It counts a majority only up to {1}, and the rule needs an entry of its current term, {2}.",
-          name,
-          last,
-          leadership.term,
-        );
+      ? `${name} commits up to index ${committed}. It counts a majority for ${last}, its own copy included, and that entry is from its current term.`
+      : `${name} commits nothing. It counts a majority only up to ${last}, and the rule needs an entry of its current term, ${leadership.term}.`;
   return [{ text, section: "§5.4.2" }];
 }
 
-function safePart(asked: LeaderProgress, t: Translate): PartWithAnswer {
+function safePart(asked: LeaderProgress): PartWithAnswer {
   const { leadership, onMajority, committed, safe } = asked;
   const right = upTo(leadership, safe);
   return {
-    prompt: t(
-      "Which entries of {0} can never be overwritten, whichever nodes crash and whichever messages are lost?",
-      nodeName(leadership.leader),
-    ),
+    prompt: `Which entries of ${nodeName(leadership.leader)} can never be overwritten, whichever nodes crash and whichever messages are lost?`,
     picks: "many",
-    options: optionsOf(leadership, t),
+    options: optionsOf(leadership),
     marked: [{ kind: "node", node: leadership.leader }],
     right,
-    why: whySafe(asked, t),
+    why: whySafe(asked),
     mistakes: distinctWrongAnswers(right, [
-      { picked: upTo(leadership, onMajority), text: majorityMisconceptionText(t) },
+      { picked: upTo(leadership, onMajority), text: majorityMisconceptionText() },
       {
         picked: upTo(leadership, committed),
-        text: t("An entry can be safe before the leader commits it."),
+        text: "An entry can be safe before the leader commits it.",
       },
-      ...countingMistakes(asked, safe, t),
+      ...countingMistakes(asked, safe),
     ]),
   };
 }
@@ -283,16 +258,16 @@ function firstLoss({
   return rival && { entry, rival };
 }
 
-function whySafe(asked: LeaderProgress, t: Translate): readonly CitedSentence[] {
+function whySafe(asked: LeaderProgress): readonly CitedSentence[] {
   const { log, after: nodes } = asked.leadership;
   const guard = findGuardEntry(log.slice(0, asked.safe), nodes);
   invariant(guard !== undefined, "only proven cases are asked");
-  const point = t("The log is safe up to index {0}.", asked.safe);
-  const kept = claimWith(point, explainGuardEntry(guard, nodes, t));
+  const point = `The log is safe up to index ${asked.safe}.`;
+  const kept = claimWith(point, explainGuardEntry(guard, nodes));
   const loss = firstLoss(asked);
   if (loss === undefined) return [kept];
-  const lost = t("But {0} can be overwritten.", entryNameOf(loss.entry, t));
-  return [kept, claimWith(lost, explainRivalWin(loss.rival, nodes, t))];
+  const lost = `But ${entryNameOf(loss.entry)} can be overwritten.`;
+  return [kept, claimWith(lost, explainRivalWin(loss.rival, nodes))];
 }
 
 /** A claim and its reason share a paragraph, so that the explanation fits a small window. */
@@ -300,32 +275,29 @@ function claimWith(claim: string, { text, section }: CitedSentence): CitedSenten
   return { text: `${claim} ${text}`, section };
 }
 
-function* proofOf(asked: LeaderProgress, t: Translate): Generator<void, Film> {
+function* proofOf(asked: LeaderProgress): Generator<void, Film> {
   const { leadership, unheard, safe } = asked;
-  const title = t("How these logs came about, and what can follow");
-  const recorder = new FilmRecorder(leadership.before, t, { isStepwise: true });
+  const title = "How these logs came about, and what can follow";
+  const recorder = new FilmRecorder(leadership.before, { isStepwise: true });
   recorder.showStart(
-    t(
-      "This run begins earlier than the question, before {0} is elected.",
-      nodeName(leadership.leader),
-    ),
+    `This run begins earlier than the question, before ${nodeName(leadership.leader)} is elected.`,
   );
   yield* recorder.showLeadership(leadership, unheard);
   recorder.showCommit(
     leadership.leader,
-    t("This is the moment of the question."),
-    whyCommitted(asked, t),
+    "This is the moment of the question.",
+    whyCommitted(asked),
   );
   yield;
   recorder.showBestRefused(leadership.log.slice(0, safe));
   yield;
   const loss = firstLoss(asked);
-  if (loss === undefined) return recorder.film(title, whySafe(asked, t));
+  if (loss === undefined) return recorder.film(title, whySafe(asked));
   yield* recorder.showLoss(loss.rival.id, loss.entry);
   return recorder.film(title, [
-    { text: t("No log has {0} any more.", entryNameOf(loss.entry, t)), section: "" },
+    { text: `No log has ${entryNameOf(loss.entry)} any more.`, section: "" },
     {
-      text: t("The log up to index {0} has survived, because no node could win without it.", safe),
+      text: `The log up to index ${safe} has survived, because no node could win without it.`,
       section: "§5.4.1",
     },
   ]);

@@ -30,19 +30,13 @@ import { stopwatchText } from "./time-texts.ts";
 
 /** Says which node leads, which nodes follow it, which are down, and which cannot be reached. */
 export function clusterCaption({ view, time }: Moment, format: FormatContext): string {
-  const { t } = format;
   const nodes = [...view.nodes.values()];
   const up = nodes.filter(({ life }) => life.kind === "running");
   const leader = leaderIn(view);
   const sentences = [
     leader === undefined
-      ? t("At {0}, there is no leader.", stopwatchText(time))
-      : t(
-          "At {0}, {1} is the leader of term {2}.",
-          stopwatchText(time),
-          format.nameOf(leader.id),
-          leader.currentTerm,
-        ),
+      ? `At ${stopwatchText(time)}, there is no leader.`
+      : `At ${stopwatchText(time)}, ${format.nameOf(leader.id)} is the leader of term ${leader.currentTerm}.`,
   ];
   const about = (
     found: readonly NodeView[],
@@ -65,54 +59,51 @@ export function clusterCaption({ view, time }: Moment, format: FormatContext): s
     leader !== undefined && leaderId === leader.id;
   about(
     others.filter(isKnowing),
-    (name) => t("{0} follows it.", name),
-    (names) => t("{0} follow it.", names),
+    (name) => `${name} follows it.`,
+    (names) => `${names} follow it.`,
   );
   about(
     newer,
-    (name) => t("{0} is in a newer term.", name),
-    (names) => t("{0} are in a newer term.", names),
+    (name) => `${name} is in a newer term.`,
+    (names) => `${names} are in a newer term.`,
   );
   if (leader !== undefined) {
     about(
       others.filter((node) => !isKnowing(node)),
-      (name) => t("{0} does not know about this leader.", name),
-      (names) => t("{0} do not know about this leader.", names),
+      (name) => `${name} does not know about this leader.`,
+      (names) => `${names} do not know about this leader.`,
     );
   }
   about(
     up.filter(({ role, id }) => role === "leader" && id !== leader?.id),
-    (name) => t("{0} still acts as the leader of an earlier term.", name),
-    (names) => t("{0} still act as leaders of earlier terms.", names),
+    (name) => `${name} still acts as the leader of an earlier term.`,
+    (names) => `${names} still act as leaders of earlier terms.`,
   );
   about(
     up.filter(({ role }) => role === "candidate"),
-    (name) => t("{0} is a candidate.", name),
-    (names) => t("{0} are candidates.", names),
+    (name) => `${name} is a candidate.`,
+    (names) => `${names} are candidates.`,
   );
   about(
     nodes.filter(({ life }) => life.kind !== "running"),
-    (name) => t("{0} is down.", name),
-    (names) => t("{0} are down.", names),
+    (name) => `${name} is down.`,
+    (names) => `${names} are down.`,
   );
   return [...sentences, ...cutTexts(view, format)].join(" ");
 }
 
 function cutTexts(view: ClusterView, format: FormatContext): readonly string[] {
-  const { t } = format;
   const [first = [], second = [], ...others] = connectedComponents(view);
   if (second.length > 0 && others.length === 0) {
-    return [
-      t("{0} cannot reach {1}.", formatNodeList(first, format), formatNodeList(second, format)),
-    ];
+    return [`${formatNodeList(first, format)} cannot reach ${formatNodeList(second, format)}.`];
   }
-  if (second.length > 0) return [t("The network is split into {0} parts.", others.length + 2)];
+  if (second.length > 0) return [`The network is split into ${others.length + 2} parts.`];
   const ids = [...view.nodes.keys()];
   const links = ids.flatMap((from) => ids.filter((to) => view.cutLinks.has(linkName(from, to))));
   if (links.length === 0) return [];
   return links.length === 1
-    ? [t("One link between the nodes is cut.")]
-    : [t("{0} links between the nodes are cut (each direction counts as one).", links.length)];
+    ? ["One link between the nodes is cut."]
+    : [`${links.length} links between the nodes are cut (each direction counts as one).`];
 }
 
 /** Says which nodes stood for election in one term, which of them won, and with whose votes. */
@@ -120,20 +111,11 @@ export function electionText(
   { term, candidates, votes, leader }: Election,
   format: FormatContext,
 ): string {
-  const { t } = format;
   const candidateIds = candidates.map(({ node }) => node);
   if (leader === null) {
     return candidateIds.length === 1
-      ? t(
-          "{0} starts an election in term {1} but does not win.",
-          formatNodeList(candidateIds, format),
-          term,
-        )
-      : t(
-          "{0} are candidates in term {1}, but none of them wins.",
-          formatNodeList(candidateIds, format),
-          term,
-        );
+      ? `${formatNodeList(candidateIds, format)} starts an election in term ${term} but does not win.`
+      : `${formatNodeList(candidateIds, format)} are candidates in term ${term}, but none of them wins.`;
   }
   const name = format.nameOf(leader.node);
   const rivals = candidateIds.filter((each) => each !== leader.node);
@@ -141,31 +123,20 @@ export function electionText(
   const voters = formatNodeList(votes.slice(1), format);
   const won =
     votes.length === 0
-      ? t("{0} becomes the leader of term {1}.", name, term)
+      ? `${name} becomes the leader of term ${term}.`
       : votes.length === 1
-        ? t("{0} starts an election in term {1} and wins with its own vote.", name, term)
+        ? `${name} starts an election in term ${term} and wins with its own vote.`
         : votes.length === 2
-          ? t(
-              "{0} starts an election in term {1} and wins with its own vote and that of {2}.",
-              name,
-              term,
-              voters,
-            )
-          : t(
-              "{0} starts an election in term {1} and wins with its own vote and those of {2}.",
-              name,
-              term,
-              voters,
-            );
+          ? `${name} starts an election in term ${term} and wins with its own vote and that of ${voters}.`
+          : `${name} starts an election in term ${term} and wins with its own vote and those of ${voters}.`;
   return [won, ...others].join(" ");
 }
 
 function rivalsText(rivals: readonly NodeId[], term: number, format: FormatContext): string {
-  const { t } = format;
   const names = formatNodeList(rivals, format);
   return rivals.length === 1
-    ? t("{0} is also a candidate in term {1}, and loses.", names, term)
-    : t("{0} are also candidates in term {1}, and lose.", names, term);
+    ? `${names} is also a candidate in term ${term}, and loses.`
+    : `${names} are also candidates in term ${term}, and lose.`;
 }
 
 /** The election without the candidates that stood before a picture begins. */
@@ -184,16 +155,14 @@ export function leaderChangeText(
   const all = details.elections.filter(({ term }) => term > before.term && term < next.term);
   const start = downEvent ?? all[0]?.candidates[0];
   const isCut = start !== undefined && start.time < from;
-  const begin = isCut ? [format.t("The picture begins at {0}.", stopwatchText(from))] : [];
+  const begin = isCut ? [`The picture begins at ${stopwatchText(from)}.`] : [];
   const between = all
     .map((election) => electionSince(from, election))
     .filter(({ candidates }) => candidates.length > 0);
   const lost = lostElectionsToTell(between);
   const [oldest, ...newer] = between.slice(0, between.length - lost.length).map(({ term }) => term);
   const more =
-    oldest === undefined
-      ? []
-      : [format.t("No candidate wins terms {0} to {1}.", oldest, newer.at(-1) ?? oldest)];
+    oldest === undefined ? [] : [`No candidate wins terms ${oldest} to ${newer.at(-1) ?? oldest}.`];
   const texts = lost.map((election) => electionText(election, format));
   return [...begin, ...more, ...texts, electionText(electionSince(from, next), format)].join(" ");
 }
@@ -207,7 +176,7 @@ export function firstElectionText(
   const earlier = details.elections.filter(({ term }) => term < won.term);
   const lost = lostElectionsToTell(earlier);
   const skipped = earlier.length - lost.length;
-  const more = skipped === 0 ? [] : [format.t("The first {0} elections fail.", skipped)];
+  const more = skipped === 0 ? [] : [`The first ${skipped} elections fail.`];
   const elections = [...lost, won].map((election) => electionText(election, format));
   return [...firstTimerTexts(earlier[0] ?? won, format), ...more, ...elections].join(" ");
 }
@@ -215,7 +184,7 @@ export function firstElectionText(
 /** Empty unless the run shows that the first election began because the first timer ran out. */
 function firstTimerTexts(
   { term, candidates: [first] }: Election,
-  { t, nameOf }: FormatContext,
+  { nameOf }: FormatContext,
 ): readonly string[] {
   if (first === undefined || term !== 1) return [];
   const { history, from, run, gaps } = first.part;
@@ -230,8 +199,8 @@ function firstTimerTexts(
         (event.kind === "roleChanged" && event.role === "candidate" && event.node !== first.node),
     );
   if (hasOtherCause) return [];
-  const when = formatTimeInRun(first, t);
-  return [t("The election timer of {0} runs out first, at {1}.", nameOf(first.node), when)];
+  const when = formatTimeInRun(first);
+  return [`The election timer of ${nameOf(first.node)} runs out first, at ${when}.`];
 }
 
 /** Of more than two lost elections, only the last one gets a sentence. */
@@ -241,13 +210,12 @@ function lostElectionsToTell(lost: readonly Election[]): readonly Election[] {
 
 /** Says how long the logs of the nodes are, and whether they agree. */
 export function logsCaption(moment: Moment, commit: KnownCommit, format: FormatContext): string {
-  const { t } = format;
   const nodes = [...moment.view.nodes.values()]
     .filter(({ id }) => isMember(id, moment))
     // As in the picture, a crash has lost the unsaved entries. Only our own nodes record every save.
     .map((node) => (isObserved(moment) ? node : { ...node, log: certainLog(node) }));
   const last = Math.max(0, ...nodes.map(({ log }) => lastIndex(log)));
-  if (last === 0) return t("All logs are empty.");
+  if (last === 0) return "All logs are empty.";
   const reference = referenceLog(nodes.map(({ log }) => log));
   const others = nodes.filter(({ log }) => !agree(reference, log));
   const behind = nodes.filter(
@@ -256,29 +224,29 @@ export function logsCaption(moment: Moment, commit: KnownCommit, format: FormatC
   const isSame = others.length + behind.length === 0;
   const texts = [
     isSame
-      ? t("All logs are the same and end with entry {0}.", last)
-      : t("The longest log ends with entry {0}.", last),
+      ? `All logs are the same and end with entry ${last}.`
+      : `The longest log ends with entry ${last}.`,
   ];
   const shorter = formatNodeList(
     behind.map(({ id }) => id),
     format,
   );
-  if (behind.length === 1) texts.push(t("The log of {0} is shorter.", shorter));
-  if (behind.length > 1) texts.push(t("The logs of {0} are shorter.", shorter));
+  if (behind.length === 1) texts.push(`The log of ${shorter} is shorter.`);
+  if (behind.length > 1) texts.push(`The logs of ${shorter} are shorter.`);
   const differing = formatNodeList(
     others.map(({ id }) => id),
     format,
   );
-  if (others.length === 1) texts.push(t("The log of {0} has different entries.", differing));
-  if (others.length > 1) texts.push(t("The logs of {0} have different entries.", differing));
+  if (others.length === 1) texts.push(`The log of ${differing} has different entries.`);
+  if (others.length > 1) texts.push(`The logs of ${differing} have different entries.`);
   const committed =
     isSame && commit.index >= last
-      ? [t("All entries are committed.")]
+      ? ["All entries are committed."]
       : commitTexts(commit, moment, format);
   // The picture shows what the nodes know.
   const forgotten =
     commit.index > maxCommitIndex(moment)
-      ? [t("After their start, the nodes must learn this again.")]
+      ? ["After their start, the nodes must learn this again."]
       : [];
   return [...texts, ...(commit.known === "notAtAll" ? [] : [...committed, ...forgotten])].join(" ");
 }
@@ -302,45 +270,28 @@ function commitTexts(
   moment: Moment,
   format: FormatContext,
 ): readonly string[] {
-  const { t } = format;
-  if (commit === 0) return known === "wholly" ? [t("No entry is known to be committed.")] : [];
-  if (known === "partly") return [t("Entries are committed at least up to index {0}.", commit)];
+  if (commit === 0) return known === "wholly" ? ["No entry is known to be committed."] : [];
+  if (known === "partly") return [`Entries are committed at least up to index ${commit}.`];
   const contested = contestedUpTo(commit, moment);
   let plain = commit;
   while (contested?.indexes.includes(plain) === true) plain--;
-  const upTo = t("Entries up to index {0} are committed.", plain);
+  const upTo = `Entries up to index ${plain} are committed.`;
   if (contested === undefined) return [upTo];
-  const [where, name] = [rangesText(contested.indexes, t), format.nameOf(contested.holder)];
+  const [where, name] = [rangesText(contested.indexes), format.nameOf(contested.holder)];
   const isOne = contested.indexes.length === 1;
   if (plain === 0) {
     return [
       isOne
-        ? t(
-            "The entry of {0} at index {1} is committed, although the logs differ there.",
-            name,
-            where,
-          )
-        : t(
-            "The entries of {0} at indexes {1} are committed, although the logs differ there.",
-            name,
-            where,
-          ),
+        ? `The entry of ${name} at index ${where} is committed, although the logs differ there.`
+        : `The entries of ${name} at indexes ${where} are committed, although the logs differ there.`,
     ];
   }
   // Without "also", the first sentence would seem to name the last committed entry.
   return [
     upTo,
     isOne
-      ? t(
-          "The entry of {0} at index {1} is also committed, although the logs differ there.",
-          name,
-          where,
-        )
-      : t(
-          "The entries of {0} at indexes {1} are also committed, although the logs differ there.",
-          name,
-          where,
-        ),
+      ? `The entry of ${name} at index ${where} is also committed, although the logs differ there.`
+      : `The entries of ${name} at indexes ${where} are also committed, although the logs differ there.`,
   ];
 }
 
@@ -367,15 +318,14 @@ function contestedUpTo(commit: LogIndex, { view }: Moment) {
 }
 
 /** Rising indexes as `2 and 4 to 6`. */
-function rangesText(indexes: readonly LogIndex[], t: FormatContext["t"]): string {
+function rangesText(indexes: readonly LogIndex[]): string {
   const firsts = indexes.filter((index, at) => indexes[at - 1] !== index - 1);
   const lasts = indexes.filter((index, at) => indexes[at + 1] !== index + 1);
   return joinWithAnd(
     firsts.map((first, at) => {
       const last = lasts[at] ?? first;
-      return first === last ? String(first) : t("{0} to {1}", first, last);
+      return first === last ? String(first) : `${first} to ${last}`;
     }),
-    t,
   );
 }
 

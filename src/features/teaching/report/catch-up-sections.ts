@@ -11,7 +11,7 @@ import {
 import { certainLog } from "../../../run/history/index.ts";
 import type { TraceEvent } from "../../../trace/index.ts";
 import { entryText, type FormatContext } from "../../../views/wording/sentences/index.ts";
-import { joinWithAnd, type Translate } from "../../../views/wording/index.ts";
+import { joinWithAnd } from "../../../views/wording/index.ts";
 import { logsCaption } from "./captions.ts";
 import type { Block, Section } from "./model.ts";
 import { formatNodeList } from "./node-lists.ts";
@@ -43,7 +43,7 @@ const maxSteps = 14;
  */
 export function catchUpTopic(context: ReportContext): Topic {
   const { details, format } = context;
-  const { t, nameOf } = format;
+  const { nameOf } = format;
   const found = details.history.isObserved ? undefined : findReturnToReport(context);
   if (found === undefined) return { start: null, sections: [stillDownSection(context)] };
   const { restart, goal } = found;
@@ -51,46 +51,28 @@ export function catchUpTopic(context: ReportContext): Topic {
   const name = nameOf(node);
   const own = part.history.moment(restart.seq).view.nodes.get(node);
   const { rows, end, bringer } = stepsOf(found, details, format);
-  const facts = [
-    name,
-    formatTimeInRun(restart, t),
-    own?.currentTerm ?? 0,
-    own ? lastIndex(own.log) : 0,
-    goal.index,
-  ];
+  const upTo = goal.known === "wholly" ? "up to" : "at least up to";
   const texts = [
-    goal.known === "wholly"
-      ? t(
-          "{0} restarts at {1}, in term {2}. The last index in its log is {3}, but the cluster has committed entries up to index {4}.",
-          ...facts,
-        )
-      : t(
-          "{0} restarts at {1}, in term {2}. The last index in its log is {3}, but the cluster has committed entries at least up to index {4}.",
-          ...facts,
-        ),
+    `${name} restarts at ${formatTimeInRun(restart)}, in term ${own?.currentTerm ?? 0}. The last index in its log is ${own ? lastIndex(own.log) : 0}, but the cluster has committed entries ${upTo} index ${goal.index}.`,
     ...missedTexts(found, context),
     end === undefined
-      ? t("{0} does not catch up completely in this part of the run.", name)
-      : t("{0} catches up in {1}.", name, secondsTakenText(end.time - restart.time)),
+      ? `${name} does not catch up completely in this part of the run.`
+      : `${name} catches up in ${secondsTakenText(end.time - restart.time)}.`,
     ...(end === undefined || bringer === undefined ? [] : [bringerText(bringer, format)]),
   ];
   const seq = allStartedAt(restart, details);
   const logs = logsCaption(part.history.moment(seq), commitAt({ part, seq }), format);
-  const caption = `${t("The logs when {0} restarts.", name)} ${logs}`;
+  const caption = `The logs when ${name} restarts. ${logs}`;
   const blocks = [
     paragraph(texts.join(" ")),
     figureOf(context, part, { kind: "logs", seq, caption }),
   ];
   const sections: readonly Section[] = [
-    { kind: "catchUp", heading: t("How {0} catches up", name), blocks },
-    appendixSection(
-      "restartSteps",
-      t("The restart of {0}, step by step", name),
-      stepsTable(rows, name, t),
-    ),
+    { kind: "catchUp", heading: `How ${name} catches up`, blocks },
+    appendixSection("restartSteps", `The restart of ${name}, step by step`, stepsTable(rows, name)),
   ];
   if (end === undefined) return { start: restart, sections };
-  return { start: restart, sections, summary: t("{0} restarts and catches up.", name) };
+  return { start: restart, sections, summary: `${name} restarts and catches up.` };
 }
 
 export interface IndexedEntry {
@@ -101,32 +83,30 @@ export interface IndexedEntry {
 const maxNamedEntries = 3;
 
 export function missedEntriesText(entries: readonly IndexedEntry[], format: FormatContext): string {
-  const { t } = format;
-  if (entries.length > maxNamedEntries) return t("{0} submitted entries", entries.length);
+  if (entries.length > maxNamedEntries) return `${entries.length} submitted entries`;
   return joinWithAnd(
-    entries.map(({ index, entry }) => t("{0} (index {1})", entryText(entry, format), index)),
-    t,
+    entries.map(({ index, entry }) => `${entryText(entry, format)} (index ${index})`),
   );
 }
 
 /** Names the submitted entries that were committed without the node, and the nodes that have them. */
 function missedTexts(found: Return, { details, format }: ReportContext): readonly string[] {
-  const { t, nameOf } = format;
+  const { nameOf } = format;
   const { entries, holders, hasUnknown } = missedBy(found, details);
   if (entries.length === 0 || hasUnknown) return [];
   const named = missedEntriesText(entries, format);
   const [name, others] = [nameOf(found.restart.node), formatNodeList(holders, format)];
   return [
     entries.length === 1
-      ? t("{0} lacks {1}, which is committed and stored on {2}.", name, named, others)
-      : t("{0} lacks {1}, which are committed and stored on {2}.", name, named, others),
+      ? `${name} lacks ${named}, which is committed and stored on ${others}.`
+      : `${name} lacks ${named}, which are committed and stored on ${others}.`,
   ];
 }
 
-function bringerText({ kind, from }: Message, { t, nameOf }: FormatContext): string {
+function bringerText({ kind, from }: Message, { nameOf }: FormatContext): string {
   return kind === "InstallSnapshot"
-    ? t("It gets a snapshot from the leader, {0}.", nameOf(from))
-    : t("It gets what it lacks from the leader, {0}, with AppendEntries.", nameOf(from));
+    ? `It gets a snapshot from the leader, ${nameOf(from)}.`
+    : `It gets what it lacks from the leader, ${nameOf(from)}, with AppendEntries.`;
 }
 
 /** If the node starts with the whole cluster, the moment at which the last node has started. */
@@ -136,7 +116,7 @@ function allStartedAt({ part, seq }: NodeMoment, { starts }: ReportDetails): num
   return Math.max(seq, (part.from === 0 ? starts.find(isLast)?.seq : 0) ?? 0);
 }
 
-function stillDownSection({ details, format: { t, nameOf } }: ReportContext): Section {
+function stillDownSection({ details, format: { nameOf } }: ReportContext): Section {
   const downEvent = findLeaderChangeToReport(details)?.downEvent;
   const isDown =
     downEvent && !details.history.isObserved && restartAfter(downEvent, details) === undefined;
@@ -146,8 +126,8 @@ function stillDownSection({ details, format: { t, nameOf } }: ReportContext): Se
   const name = nameOf(downEvent.node);
   return {
     kind: "catchUp",
-    heading: t("{0} stays down", name),
-    blocks: [paragraph(t("{0} is not restarted in this run, so it gets no new entries.", name))],
+    heading: `${name} stays down`,
+    blocks: [paragraph(`${name} is not restarted in this run, so it gets no new entries.`)],
   };
 }
 
@@ -296,69 +276,56 @@ function stepsOf(found: Return, details: ReportDetails, format: FormatContext) {
   return { rows, end, bringer };
 }
 
-function receivedText(message: Message, { t, nameOf }: FormatContext): string | undefined {
+function receivedText(message: Message, { nameOf }: FormatContext): string | undefined {
   const from = nameOf(message.from);
   if (message.kind === "InstallSnapshot" && message.offset === 0) {
-    return t("{0} sends its snapshot, which ends at index {1}.", from, message.lastIncludedIndex);
+    return `${from} sends its snapshot, which ends at index ${message.lastIncludedIndex}.`;
   }
   if (message.kind !== "AppendEntries") return undefined;
   const { prevLogIndex, prevLogTerm, entries } = message;
-  const what =
-    entries.length === 0 ? t("no entries") : entriesText(prevLogIndex + 1, entries.length, t);
-  return t(
-    "AppendEntries arrives from {0}: prevLogIndex {1}, prevLogTerm {2}, {3}.",
-    from,
-    prevLogIndex,
-    prevLogTerm,
-    what,
-  );
+  const what = entries.length === 0 ? "no entries" : entriesText(prevLogIndex + 1, entries.length);
+  return `AppendEntries arrives from ${from}: prevLogIndex ${prevLogIndex}, prevLogTerm ${prevLogTerm}, ${what}.`;
 }
 
-function nodeActionText(event: TraceEvent, { t, nameOf }: FormatContext): string | undefined {
+function nodeActionText(event: TraceEvent, { nameOf }: FormatContext): string | undefined {
   const name = event.node === null ? "" : nameOf(event.node);
   switch (event.kind) {
     case "termChanged":
-      return t("{0} moves to term {1}.", name, event.term);
+      return `${name} moves to term ${event.term}.`;
     case "truncated":
-      return t("{0} deletes its conflicting entries, from index {1} on.", name, event.from);
+      return `${name} deletes its conflicting entries, from index ${event.from} on.`;
     case "appended":
-      return t("{0} appends {1}.", name, entriesText(event.first, event.entries.length, t));
+      return `${name} appends ${entriesText(event.first, event.entries.length)}.`;
     case "restored":
-      return t("{0} installs the snapshot.", name);
+      return `${name} installs the snapshot.`;
     case "sent":
-      return replyText(event.message, name, t);
+      return replyText(event.message, name);
     default:
       return undefined;
   }
 }
 
-function replyText(message: Message, name: string, t: Translate): string | undefined {
+function replyText(message: Message, name: string): string | undefined {
   if (message.kind === "InstallSnapshotReply" && message.outcome.kind === "installed") {
-    return t("{0} confirms the snapshot.", name);
+    return `${name} confirms the snapshot.`;
   }
   if (message.kind !== "AppendEntriesReply") return undefined;
   const { outcome } = message;
   return outcome.success
-    ? t("{0} confirms that its log matches up to index {1}.", name, outcome.matchIndex)
-    : t("{0} rejects the request with prevLogIndex {1}.", name, outcome.prevLogIndex);
+    ? `${name} confirms that its log matches up to index ${outcome.matchIndex}.`
+    : `${name} rejects the request with prevLogIndex ${outcome.prevLogIndex}.`;
 }
 
-function entriesText(first: LogIndex, count: number, t: Translate): string {
-  return count === 1 ? t("entry {0}", first) : t("entries {0} to {1}", first, first + count - 1);
+function entriesText(first: LogIndex, count: number): string {
+  return count === 1 ? `entry ${first}` : `entries ${first} to ${first + count - 1}`;
 }
 
-function stepsTable(
-  rows: readonly (readonly string[])[],
-  name: string,
-  t: Translate,
-): readonly Block[] {
+function stepsTable(rows: readonly (readonly string[])[], name: string): readonly Block[] {
   if (rows.length === 0) return [];
   const left = rows.length - maxSteps;
   const half = maxSteps / 2;
   const shown =
-    left < 2
-      ? rows
-      : [...rows.slice(0, half), ["…", t("{0} more steps", left)], ...rows.slice(-half)];
-  const columns = [{ title: t("Time"), looks: "number" }, { title: t("What happens") }] as const;
-  return [{ kind: "table", caption: t("After {0} restarts", name), columns, rows: shown }];
+    left < 2 ? rows : [...rows.slice(0, half), ["…", `${left} more steps`], ...rows.slice(-half)];
+  const columns = [{ title: "Time", looks: "number" }, { title: "What happens" }] as const;
+  return [{ kind: "table", caption: `After ${name} restarts`, columns, rows: shown }];
 }

@@ -1,6 +1,5 @@
 import type { FolderView } from "../../../sources/node-files/index.ts";
 import { taskNumberOfOutputFile } from "../../../sources/file-text/index.ts";
-import type { Translate } from "../../../views/wording/index.ts";
 import type { Section } from "./model.ts";
 
 /** What a report says about a run. */
@@ -19,7 +18,6 @@ export function reportContentByTask<Run>(
   last: NoInfer<Run> &
     WithFiles & { readonly earlierTasks?: readonly { readonly task: number; readonly run: Run }[] },
   describe: (run: NoInfer<Run> & WithFiles) => RunReportContent,
-  t: Translate,
 ): RunReportContent {
   const { files, earlierTasks = [] } = last;
   const tasks = files?.nodeOutputs.flatMap(({ file }) => taskNumberOfOutputFile(file) ?? []) ?? [];
@@ -27,7 +25,7 @@ export function reportContentByTask<Run>(
   const lastTask = Math.max(...tasks);
   const earlier = earlierTasks.map(({ task }) => task);
   const contents = [...earlierTasks, { task: lastTask, run: last }].map(({ task, run }) => {
-    return underNumber(task, describe({ ...run, files: filesOfTask(task, earlier, files) }), t);
+    return underNumber(task, describe({ ...run, files: filesOfTask(task, earlier, files) }));
   });
   return {
     sections: contents.flatMap(({ sections }) => sections),
@@ -51,9 +49,8 @@ function filesOfTask(task: number, earlier: readonly number[], all: FolderView):
 function underNumber(
   task: number,
   { sections, summary, leftOut }: RunReportContent,
-  t: Translate,
 ): RunReportContent {
-  const numbered = (text: string) => t("Task {0}: {1}", task, text);
+  const numbered = (text: string) => `Task ${task}: ${text}`;
   return {
     sections: sections.map((section) => ({ ...section, heading: numbered(section.heading) })),
     summary: numbered(summary),

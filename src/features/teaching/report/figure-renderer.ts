@@ -70,21 +70,20 @@ export class FigureRenderer {
   }
 
   draw({ kind, seq, caption, span }: PictureToDraw): Figure {
-    const { draw, format } = this.#options;
+    const { draw } = this.#options;
     const opened = this.#opened(seq);
     const request = { kind, opened, width: widthOf(kind, opened), title: caption };
     const picture = draw(span === undefined ? request : { ...request, span });
-    const alternative = alternativeOf(kind, format);
+    const alternative = alternativeOf(kind);
     return { kind: "figure", caption, alternative, picture };
   }
 
   /** What the panel shows at one moment of the run. */
   #opened(seq: number): PictureRequest["opened"] {
-    const { history, members, format, about } = this.#options;
+    const { history, members, about } = this.#options;
     const session = new PanelSession({
       history,
       members,
-      t: format.t,
       source: () => ({ ...stoppedSource, ...(about && { about }) }),
     });
     session.request({ kind: "look", first: null, columns: logTableColumns });
@@ -109,14 +108,14 @@ export interface FigureRendererOptions {
   readonly hasOnlyLogs?: boolean;
 }
 
-function alternativeOf(kind: PictureKind, { t }: FormatContext): string {
+function alternativeOf(kind: PictureKind): string {
   switch (kind) {
     case "cluster":
-      return t("The nodes of the cluster, with the messages between them");
+      return "The nodes of the cluster, with the messages between them";
     case "logs":
-      return t("The logs of all nodes, one row per node");
+      return "The logs of all nodes, one row per node";
     case "time":
-      return t("The messages between the nodes over time, one line per node");
+      return "The messages between the nodes over time, one line per node";
     default:
       return unreachable(kind);
   }

@@ -1,6 +1,5 @@
 import { analyseLeaders, clustersIn } from "../../../sources/other-logs/index.ts";
 import type { NodeOutputDocument, FolderView } from "../../../sources/node-files/index.ts";
-import type { FormatContext } from "../../../views/wording/sentences/index.ts";
 import { toLeaderColumns, toOutputColumns, type ReportOutputLine } from "./node-output.ts";
 import type { OutputColumns, Table } from "./model.ts";
 import { withoutPaths } from "./without-paths.ts";
@@ -9,40 +8,32 @@ import { withoutPaths } from "./without-paths.ts";
  * The node output in the files of a folder, with a column for each file. If its lines have times, it is divided
  * at the first crash of a leader. The scripts of the lab print no times.
  */
-export function nodeOutputColumns(
-  view: FolderView,
-  format: FormatContext,
-): readonly OutputColumns[] {
-  const { t } = format;
-  const { nodes, lines, crash } = readOutput(view, format);
-  if (crash === undefined)
-    return toOutputColumns(nodes, lines, t("The output of each node"), format);
+export function nodeOutputColumns(view: FolderView): readonly OutputColumns[] {
+  const { nodes, lines, crash } = readOutput(view);
+  if (crash === undefined) return toOutputColumns(nodes, lines, "The output of each node");
   const before = lines.filter(({ date }) => date <= crash.date);
   const after = lines.filter(({ date }) => date > crash.date);
   return [
-    ...toOutputColumns(nodes, before, t("Before {0} crashes", crash.node), format),
-    ...toOutputColumns(nodes, after, t("After {0} crashes", crash.node), format),
+    ...toOutputColumns(nodes, before, `Before ${crash.node} crashes`),
+    ...toOutputColumns(nodes, after, `After ${crash.node} crashes`),
   ];
 }
 
 /** The `LEADER` lines in the files of a folder, with a column for each file. */
-export function leaderLinesInFiles(
-  view: FolderView,
-  format: FormatContext,
-): readonly OutputColumns[] {
-  const { nodes, lines } = readOutput(view, format);
-  return toLeaderColumns(nodes, lines, format);
+export function leaderLinesInFiles(view: FolderView): readonly OutputColumns[] {
+  const { nodes, lines } = readOutput(view);
+  return toLeaderColumns(nodes, lines);
 }
 
 /** Whether the node output in a folder shows the crash of a leader. */
-export function showsLeaderCrash(view: FolderView, format: FormatContext): boolean {
-  return readOutput(view, format).crash !== undefined;
+export function showsLeaderCrash(view: FolderView): boolean {
+  return readOutput(view).crash !== undefined;
 }
 
-function readOutput({ nodeOutputs }: FolderView, format: FormatContext) {
+function readOutput({ nodeOutputs }: FolderView) {
   const hasOneEach = new Set(nodeOutputs.map(({ node }) => node)).size === nodeOutputs.length;
   const lines = nodeOutputs.flatMap((nodeOutput) => {
-    return linesOf(nodeOutput, hasOneEach ? nodeOutput.node : nodeOutput.file, format);
+    return linesOf(nodeOutput, hasOneEach ? nodeOutput.node : nodeOutput.file);
   });
   const nodes = [...new Set(lines.map(({ node }) => node))];
   const crashes = lines.some(({ date }) => date === "")
@@ -70,11 +61,7 @@ interface DatedLine extends ReportOutputLine {
   readonly isDownEvent: boolean;
 }
 
-function linesOf(
-  nodeOutput: NodeOutputDocument,
-  node: string,
-  { t }: FormatContext,
-): readonly DatedLine[] {
+function linesOf(nodeOutput: NodeOutputDocument, node: string): readonly DatedLine[] {
   return nodeOutput.lines.lines.flatMap(({ term, role, said }, at) => {
     const line = lineOf(nodeOutput, at).trim();
     if (line === "") return [];
@@ -84,7 +71,7 @@ function linesOf(
       return [{ ...about, date: "", time: "", status: "", text: line }];
     }
     const [date = "", , , ...fields] = line.split(" | ");
-    const status = t("term {0}, {1}", term ?? "?", role);
+    const status = `term ${term ?? "?"}, ${role}`;
     return [{ ...about, date, time: date.slice(11), status, text: fields.join(" | ") }];
   });
 }
@@ -93,7 +80,7 @@ const importantKinds: ReadonlySet<NodeOutputDocument["lines"]["lines"][number]["
   new Set(["leads", "wrote", "stopped"] as const);
 
 /** A table of the leader of each term. It is made from node output that names the term in each line. */
-export function leadersTable({ nodeOutputs }: FolderView, { t }: FormatContext): readonly Table[] {
+export function leadersTable({ nodeOutputs }: FolderView): readonly Table[] {
   const rows = nodeOutputs
     .flatMap(({ node, facts, text, lines }) => {
       return [...facts.ledAt].map(([term, line]) => {
@@ -105,12 +92,11 @@ export function leadersTable({ nodeOutputs }: FolderView, { t }: FormatContext):
   if (rows.length === 0) return [];
   const shown = rows.slice(-24);
   const columns = [
-    { title: t("Term"), looks: "number" },
-    { title: t("Leader") },
-    { title: t("Since") },
+    { title: "Term", looks: "number" },
+    { title: "Leader" },
+    { title: "Since" },
   ] as const;
-  const caption =
-    shown.length === rows.length ? t("Leaders") : t("The last {0} leaders", shown.length);
+  const caption = shown.length === rows.length ? "Leaders" : `The last ${shown.length} leaders`;
   return [
     {
       kind: "table",
@@ -122,32 +108,27 @@ export function leadersTable({ nodeOutputs }: FolderView, { t }: FormatContext):
 }
 
 /** Tables of the leaders in the logs of other programs: one table for each test, region or range. */
-export function leaderTablesFromLogs(
-  { labLogs }: FolderView,
-  { t }: Pick<FormatContext, "t">,
-): readonly Table[] {
+export function leaderTablesFromLogs({ labLogs }: FolderView): readonly Table[] {
   return analyseLeaders(clustersIn(labLogs))
     .filter(({ history }) => history.leaderships.length > 0)
     .slice(-maxTables)
     .map(({ history: { name, leaderships, isAtLeast }, doubts, guess }) => {
       const shown = leaderships.slice(-24);
       const leaders =
-        shown.length === leaderships.length
-          ? t("Leaders")
-          : t("The last {0} leaders", shown.length);
+        shown.length === leaderships.length ? "Leaders" : `The last ${shown.length} leaders`;
       const title = name === "" ? leaders : `${name}: ${leaders}`;
       const caveats = [
-        ...(guess === undefined ? [] : [t("guessed from the wording")]),
-        ...(guess !== undefined || isAtLeast.leaderships ? [t("there may be more")] : []),
+        ...(guess === undefined ? [] : ["guessed from the wording"]),
+        ...(guess !== undefined || isAtLeast.leaderships ? ["there may be more"] : []),
         ...doubts.map(({ summary }) => summary),
       ];
       return {
         kind: "table",
         caption: caveats.length === 0 ? title : `${title} (${caveats.join("; ")})`,
         columns: [
-          { title: t("Term"), looks: "number" },
-          { title: t("Leader") },
-          { title: t("Where"), looks: "code" },
+          { title: "Term", looks: "number" },
+          { title: "Leader" },
+          { title: "Where", looks: "code" },
         ],
         rows: shown.map(({ term, leader, file, line }) => [
           String(term ?? "?"),

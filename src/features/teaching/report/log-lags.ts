@@ -1,6 +1,5 @@
 import type { Member } from "../../../cluster/index.ts";
 import { lagsAmong, type FolderView } from "../../../sources/node-files/index.ts";
-import type { Translate } from "../../../views/wording/index.ts";
 
 /** A node whose log is only shorter than the longest one. */
 export interface LogLag {
@@ -20,13 +19,11 @@ export function logLagsIn(view: FolderView): readonly LogLag[] | undefined {
 }
 
 /** The checklist and the report say this in the same words. */
-export function formatLogLags(lags: readonly LogLag[], t: Translate): string {
+export function formatLogLags(lags: readonly LogLag[]): string {
   const each = lags.map(({ node, entries }) =>
-    entries === 1
-      ? t("{0} is 1 entry behind", node)
-      : t("{0} is {1} entries behind", node, entries),
+    entries === 1 ? `${node} is 1 entry behind` : `${node} is ${entries} entries behind`,
   );
-  return t("No conflict; {0}.", each.join(", "));
+  return `No conflict; ${each.join(", ")}.`;
 }
 
 /** The files of raftos know a node only by its address. The run has the name that the panel shows. */

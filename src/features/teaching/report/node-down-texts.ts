@@ -5,27 +5,25 @@ import type { NodeDownEvent } from "./report-details.ts";
 /** Says how a node goes down, as the start of a sentence. */
 export function nodeDownText(
   { node, isScriptEnd }: NodeDownEvent,
-  { t, nameOf }: FormatContext,
+  { nameOf }: FormatContext,
 ): string {
-  return isScriptEnd ? t("{0} finishes its script", nameOf(node)) : t("{0} crashes", nameOf(node));
+  return isScriptEnd ? `${nameOf(node)} finishes its script` : `${nameOf(node)} crashes`;
 }
 
 export function nodeDownHeading(
   { node, isScriptEnd }: NodeDownEvent,
-  { t, nameOf }: FormatContext,
+  { nameOf }: FormatContext,
 ): string {
-  return isScriptEnd
-    ? t("The end of {0}'s script", nameOf(node))
-    : t("The crash of {0}", nameOf(node));
+  return isScriptEnd ? `The end of ${nameOf(node)}'s script` : `The crash of ${nameOf(node)}`;
 }
 
 export function leaderDownText(
   { node, isScriptEnd }: NodeDownEvent,
   term: Term,
   when: string,
-  { t, nameOf }: FormatContext,
+  { nameOf }: FormatContext,
 ): string {
   return isScriptEnd
-    ? t("{0}, the leader of term {1}, finishes its script at {2}.", nameOf(node), term, when)
-    : t("{0}, the leader of term {1}, crashes at {2}.", nameOf(node), term, when);
+    ? `${nameOf(node)}, the leader of term ${term}, finishes its script at ${when}.`
+    : `${nameOf(node)}, the leader of term ${term}, crashes at ${when}.`;
 }

@@ -2,7 +2,6 @@ import { objectText, shortened, type Member } from "../../../cluster/index.ts";
 import { slice, type LogIndex } from "../../../raft/index.ts";
 import type { FolderView } from "../../../sources/node-files/index.ts";
 import { logLine, storageText } from "../../../sources/live/index.ts";
-import type { FormatContext } from "../../../views/wording/sentences/index.ts";
 import { formatLogLags, logLagsIn, nameOfNode } from "./log-lags.ts";
 import { moreLinesText } from "./node-output.ts";
 import type { FileComparison, FileRow } from "./model.ts";
@@ -85,10 +84,7 @@ export function nodeFilesFromRun(
 }
 
 /** Compares the files of all nodes: one comparison for each kind of file. */
-export function compareNodeFiles(
-  all: readonly StoredNodeFiles[],
-  format: FormatContext,
-): readonly FileComparison[] {
+export function compareNodeFiles(all: readonly StoredNodeFiles[]): readonly FileComparison[] {
   return endings.flatMap((ending) => {
     const found = all.flatMap(({ node, files, logStart, lag = 0 }) => {
       const stored = files[ending];
@@ -97,7 +93,7 @@ export function compareNodeFiles(
       return [{ node, file, lines: linesOf(text), lag, start: ending === ".log" ? logStart : 0 }];
     });
     const without = all.filter(({ files }) => files[ending] === undefined).map(({ node }) => node);
-    return found.length === 0 ? [] : [comparisonOf(ending, found, without, format)];
+    return found.length === 0 ? [] : [comparisonOf(ending, found, without)];
   });
 }
 
@@ -114,29 +110,23 @@ function comparisonOf(
   ending: Ending,
   all: readonly Stored[],
   without: readonly string[],
-  { t }: FormatContext,
 ): FileComparison {
-  const sentences = [comparedText(all, ending, t)];
+  const sentences = [comparedText(all, ending)];
   for (const { node, start } of all.slice(0, maxFiles).filter((each) => each.start > 0)) {
     sentences.push(
-      t(
-        "The log of {0} begins after entry {1}: a snapshot holds the earlier entries.",
-        node,
-        start,
-      ),
+      `The log of ${node} begins after entry ${start}: a snapshot holds the earlier entries.`,
     );
   }
   if (without.length > 0) {
-    const names = formatNodeNameList(without, t);
+    const names = formatNodeNameList(without);
     sentences.push(
       without.length === 1
-        ? t("{0} has no {1} file.", names, ending)
-        : t("{0} have no {1} files.", names, ending),
+        ? `${names} has no ${ending} file.`
+        : `${names} have no ${ending} files.`,
     );
   }
   const hidden = all.slice(maxFiles).map(({ node }) => node);
-  if (hidden.length > 0)
-    sentences.push(t("The files of {0} are left out.", formatNodeNameList(hidden, t)));
+  if (hidden.length > 0) sentences.push(`The files of ${formatNodeNameList(hidden)} are left out.`);
   const files = [...Map.groupBy(all.slice(0, maxFiles), versionOf).values()].flatMap((equal) => {
     const [first] = equal;
     if (first === undefined) return [];
@@ -144,10 +134,10 @@ function comparisonOf(
       const isNamed = !file.startsWith(node.replaceAll(":", "_"));
       return { name: file, node: isNamed ? node : "" };
     });
-    return { copies, rows: rowsOf(first, ending === ".log" ? all : [], t) };
+    return { copies, rows: rowsOf(first, ending === ".log" ? all : []) };
   });
   if (files.some(({ rows }) => rows.some(({ kind }) => kind === "different"))) {
-    sentences.push(t("Lines that are not in every file are in bold."));
+    sentences.push("Lines that are not in every file are in bold.");
   }
   return { kind: "files", file: ending, text: sentences.join(" "), files };
 }
@@ -156,27 +146,24 @@ function versionOf({ start, lines }: Stored): string {
   return [start, ...lines].join("\n");
 }
 
-function comparedText(all: readonly Stored[], ending: Ending, t: FormatContext["t"]): string {
+function comparedText(all: readonly Stored[], ending: Ending): string {
   const versions = new Set(all.map(versionOf)).size;
   const lags = all.flatMap(({ node, lag }) => (lag === 0 ? [] : { node, entries: lag }));
-  if (ending === ".log" && lags.length > 0) return formatLogLags(lags, t);
+  if (ending === ".log" && lags.length > 0) return formatLogLags(lags);
   if (versions > 1) {
     return ending === ".storage"
-      ? t("Each node stores its own term and vote, so these files may differ.")
-      : t("The {0} files differ: there are {1} versions.", ending, versions);
+      ? "Each node stores its own term and vote, so these files may differ."
+      : `The ${ending} files differ: there are ${versions} versions.`;
   }
-  const names = formatNodeNameList(
-    all.map(({ node }) => node),
-    t,
-  );
+  const names = formatNodeNameList(all.map(({ node }) => node));
   if (all[0]?.lines.length === 0) {
     return all.length === 1
-      ? t("The {0} file of {1} is empty.", ending, names)
-      : t("The {0} files of {1} are empty.", ending, names);
+      ? `The ${ending} file of ${names} is empty.`
+      : `The ${ending} files of ${names} are empty.`;
   }
   return all.length === 1
-    ? t("This is the {0} file of {1}.", ending, names)
-    : t("The {0} file is the same on {1}.", ending, names);
+    ? `This is the ${ending} file of ${names}.`
+    : `The ${ending} file is the same on ${names}.`;
 }
 
 /** Blank lines at the end make no other version of a file. */
@@ -186,11 +173,7 @@ function linesOf(text: string): readonly string[] {
 }
 
 /** The lines of a file. A long one shows its start, its end, and the place where it first differs from others. */
-function rowsOf(
-  { lines, start }: Stored,
-  others: readonly Stored[],
-  t: FormatContext["t"],
-): readonly FileRow[] {
+function rowsOf({ lines, start }: Stored, others: readonly Stored[]): readonly FileRow[] {
   const isDifferent = (line: string, at: number): boolean =>
     others.some(
       (other) => start + at >= other.start && other.lines[start + at - other.start] !== line,
@@ -208,7 +191,7 @@ function rowsOf(
       left++;
       continue;
     }
-    if (left > 0) rows.push({ kind: "gap", text: moreLinesText(left, t) });
+    if (left > 0) rows.push({ kind: "gap", text: moreLinesText(left) });
     left = 0;
     rows.push({
       kind: isDifferent(line, at) ? "different" : "same",

@@ -6,13 +6,13 @@ import { joinWithAnd } from "../../../views/wording/index.ts";
 const maxNames = 6;
 
 /** Lists nodes for a sentence: `node1, node2 and node3`. If there are many, it says only how many. */
-export function formatNodeList(nodes: readonly NodeId[], { t, nameOf }: FormatContext): string {
-  return formatNodeNameList(nodes.map(nameOf).toSorted(inOrder), t);
+export function formatNodeList(nodes: readonly NodeId[], { nameOf }: FormatContext): string {
+  return formatNodeNameList(nodes.map(nameOf).toSorted(inOrder));
 }
 
 /** Like `formatNodeList`, for names instead of the ids of nodes. */
-export function formatNodeNameList(names: readonly string[], t: FormatContext["t"]): string {
-  return names.length > maxNames ? t("{0} nodes", names.length) : joinWithAnd(names, t);
+export function formatNodeNameList(names: readonly string[]): string {
+  return names.length > maxNames ? `${names.length} nodes` : joinWithAnd(names);
 }
 
 /** Sorts numbers in names by value, so that `node2` comes before `node10`. */

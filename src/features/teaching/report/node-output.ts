@@ -1,5 +1,4 @@
 import type { NodeOutputLine, OutputLineCategory } from "../../../run/node-output/index.ts";
-import type { FormatContext } from "../../../views/wording/sentences/index.ts";
 import type { ExcerptLine, OutputColumns } from "./model.ts";
 
 /** A line of a node's output, as the report shows it. */
@@ -36,7 +35,6 @@ export function isImportantLine({ sign }: Pick<NodeOutputLine, "sign">): boolean
 export function outputExcerptOf(
   lines: readonly ReportOutputLine[],
   maxLines: number,
-  { t }: Pick<FormatContext, "t">,
 ): readonly ExcerptLine[] {
   const kept = chosen(unlike(lines), maxLines);
   const excerpt: ExcerptLine[] = [];
@@ -44,7 +42,7 @@ export function outputExcerptOf(
   const close = (): void => {
     // One or two lines take no more room than the note that they are missing.
     if (left.length <= 2) excerpt.push(...left.map((line) => ({ kind: "line", ...line }) as const));
-    else excerpt.push({ kind: "gap", text: moreLinesText(left.length, t) });
+    else excerpt.push({ kind: "gap", text: moreLinesText(left.length) });
     left = [];
   };
   for (const line of lines) {
@@ -57,8 +55,8 @@ export function outputExcerptOf(
   return excerpt;
 }
 
-export function moreLinesText(count: number, t: FormatContext["t"]): string {
-  return count === 1 ? t("1 more line") : t("{0} more lines", count);
+export function moreLinesText(count: number): string {
+  return count === 1 ? "1 more line" : `${count} more lines`;
 }
 
 /** This many columns fit side by side on a page, and this many lines into one of them. */
@@ -74,7 +72,6 @@ export function toOutputColumns(
   nodes: readonly string[],
   lines: readonly ReportOutputLine[],
   caption: string,
-  format: Pick<FormatContext, "t">,
 ): readonly OutputColumns[] {
   if (lines.length === 0) return [];
   const all = nodes.map((node) => {
@@ -84,14 +81,12 @@ export function toOutputColumns(
   const kept = new Set(all.toSorted((one, other) => other.weight - one.weight).slice(0, maxNodes));
   const columns = all
     .filter((each) => kept.has(each))
-    .map(({ node, own }) => ({ node, lines: outputExcerptOf(own, maxInColumn, format) }));
+    .map(({ node, own }) => ({ node, lines: outputExcerptOf(own, maxInColumn) }));
   const half = Math.ceil(columns.length / 2);
   const parts =
     columns.length > maxColumns ? [columns.slice(0, half), columns.slice(half)] : [columns];
   const shown =
-    kept.size === all.length
-      ? caption
-      : format.t("{0} ({1} of {2} nodes)", caption, kept.size, all.length);
+    kept.size === all.length ? caption : `${caption} (${kept.size} of ${all.length} nodes)`;
   return parts.map((part) => ({ kind: "output", caption: shown, columns: part }));
 }
 
@@ -117,7 +112,6 @@ export function linesFromLaterCrashes(
 export function toLeaderColumns(
   nodes: readonly string[],
   lines: readonly ReportOutputLine[],
-  format: Pick<FormatContext, "t">,
 ): readonly OutputColumns[] {
   if (!lines.some(({ text }) => leaderLine.test(text))) return [];
   const wanted = lines.filter(({ text }) => leaderLine.test(text) || startOrStopLine.test(text));
@@ -127,14 +121,13 @@ export function toLeaderColumns(
   });
   const caption =
     changes.length === wanted.length
-      ? format.t("What each node printed about the leader")
-      : format.t("What each node printed about the leader, without repeats");
+      ? "What each node printed about the leader"
+      : "What each node printed about the leader, without repeats";
   const printing = nodes.filter((node) => changes.some((line) => line.node === node));
   return toOutputColumns(
     printing,
     changes.map((line) => ({ ...line, status: "" })),
     caption,
-    format,
   );
 }
 

@@ -24,23 +24,23 @@ import { secondsTakenText } from "./time-texts.ts";
  * messages are known. So the section says nothing about commits, or about the term and log that the node starts with.
  */
 export function observedCatchUpTopic({ details, format }: ReportContext): Topic {
-  const { t, nameOf } = format;
+  const { nameOf } = format;
   for (const downEvent of details.downEvents) {
     const found = catchUpAfter(downEvent, details);
     if (found === undefined) continue;
     const { restart, missed, leader, time } = found;
     const name = nameOf(restart.node);
     const texts = [
-      t("{0} restarts at {1}.", name, formatTimeInRun(restart, t)),
-      t("While it was down, it missed {0}.", missedEntriesText(missed, format)),
-      t("{0} catches up in {1}.", name, secondsTakenText(time - restart.time)),
-      t("It gets what it lacks from the leader, {0}, with AppendEntries.", nameOf(leader)),
+      `${name} restarts at ${formatTimeInRun(restart)}.`,
+      `While it was down, it missed ${missedEntriesText(missed, format)}.`,
+      `${name} catches up in ${secondsTakenText(time - restart.time)}.`,
+      `It gets what it lacks from the leader, ${nameOf(leader)}, with AppendEntries.`,
     ];
     const blocks = [paragraph(texts.join(" "))];
     return {
       start: restart,
-      sections: [{ kind: "catchUp", heading: t("How {0} catches up", name), blocks }],
-      summary: t("{0} restarts and catches up.", name),
+      sections: [{ kind: "catchUp", heading: `How ${name} catches up`, blocks }],
+      summary: `${name} restarts and catches up.`,
     };
   }
   return noTopic;

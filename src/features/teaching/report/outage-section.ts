@@ -15,8 +15,8 @@ import {
 /** Shows that too few nodes elect nobody (§5.2), and how the cluster got a leader again. */
 export function outageTopic(context: ReportContext): Topic {
   const { details, format } = context;
-  const { t, nameOf } = format;
-  const heading = t("No majority, no leader");
+  const { nameOf } = format;
+  const heading = "No majority, no leader";
   const histories = details.test === undefined ? details.parts.map(({ history }) => history) : [];
   const outage = findFirstOutage(histories);
   if (outage === undefined) return noTopic;
@@ -34,34 +34,20 @@ export function outageTopic(context: ReportContext): Topic {
     running.some((id) => id === crash?.node || atCrash.get(id)?.life.kind !== "running");
   // The elections of a later run are not counted, although the same nodes may stay down in it.
   const endRun = (recovery ? toPartMoment(recovery, details).part : details.last).run;
-  const times = attempts === 1 ? t("once") : t("{0} times", attempts);
-  const asked = [nameOf(node), times, nodes.get(node)?.currentTerm ?? 0] as const;
+  const times = attempts === 1 ? "once" : `${attempts} times`;
+  const inRun = endRun === last.part.run ? "" : ` in run ${last.part.run}`;
   const texts = [
     crashText(crash, context),
     ...downAlreadyTexts(crash, context),
     hasRestarted
-      ? t("Even after a restart, too few of the {0} nodes run: only {1}.", nodes.size, names)
-      : t("Of the {0} nodes, that leaves only {1}.", nodes.size, names),
-    endRun === last.part.run
-      ? t(
-          "While the others are down, {0} asks for votes {1}, and gets no majority. Its term is then {2}.",
-          ...asked,
-        )
-      : t(
-          "While the others are down in run {3}, {0} asks for votes {1}, and gets no majority. Its term is then {2}.",
-          ...asked,
-          last.part.run,
-        ),
+      ? `Even after a restart, too few of the ${nodes.size} nodes run: only ${names}.`
+      : `Of the ${nodes.size} nodes, that leaves only ${names}.`,
+    `While the others are down${inRun}, ${nameOf(node)} asks for votes ${times}, and gets no majority. Its term is then ${nodes.get(node)?.currentTerm ?? 0}.`,
   ];
   const end =
     recovery === null
-      ? t("The report shows no leader after that.")
-      : t(
-          "After a restart, a majority is running again. At {0}, {1} is the leader of term {2}.",
-          timeOf(toPartMoment(recovery, details), context),
-          nameOf(recovery.leader),
-          recovery.term,
-        );
+      ? "The report shows no leader after that."
+      : `After a restart, a majority is running again. At ${timeOf(toPartMoment(recovery, details))}, ${nameOf(recovery.leader)} is the leader of term ${recovery.term}.`;
   const start = crash ?? last;
   const blocks = [
     paragraph(texts.join(" ")),
@@ -76,9 +62,9 @@ export function outageTopic(context: ReportContext): Topic {
   const isUntold = crash !== undefined && crash !== findLeaderChangeToReport(details)?.downEvent;
   const summary = [
     ...(isUntold && crash.term !== undefined
-      ? [t("{0} as leader of term {1}.", nodeDownText(crash, format), crash.term)]
+      ? [`${nodeDownText(crash, format)} as leader of term ${crash.term}.`]
       : []),
-    t("While too few nodes are running, {0} cannot win an election.", nameOf(node)),
+    `While too few nodes are running, ${nameOf(node)} cannot win an election.`,
   ].join(" ");
   return { start, sections: [{ kind: "outage", heading, blocks }], summary };
 }
@@ -100,11 +86,11 @@ function crashBefore(moment: PartMoment, { downEvents }: ReportDetails): NodeDow
 }
 
 function crashText(crash: NodeDownEvent | undefined, { format }: ReportContext): string {
-  const { t, nameOf } = format;
-  if (crash === undefined) return t("Too many nodes have crashed.");
-  const when = formatTimeInRun(crash, t);
+  const { nameOf } = format;
+  if (crash === undefined) return "Too many nodes have crashed.";
+  const when = formatTimeInRun(crash);
   return crash.term === undefined
-    ? t("{0} goes down at {1}.", nameOf(crash.node), when)
+    ? `${nameOf(crash.node)} goes down at ${when}.`
     : leaderDownText(crash, crash.term, when, format);
 }
 
@@ -119,15 +105,11 @@ function downAlreadyTexts(
   );
   const names = formatNodeList(down, format);
   if (down.length === 0) return [];
-  return [
-    down.length === 1
-      ? format.t("{0} is down already.", names)
-      : format.t("{0} are down already.", names),
-  ];
+  return [down.length === 1 ? `${names} is down already.` : `${names} are down already.`];
 }
 
-function timeOf({ part, seq }: PartMoment, { format }: ReportContext): string {
-  return formatTimeInRun({ part, time: part.history.timeAt(seq) }, format.t);
+function timeOf({ part, seq }: PartMoment): string {
+  return formatTimeInRun({ part, time: part.history.timeAt(seq) });
 }
 
 function toPartMoment({ history, seq }: HistoryMoment, { parts }: ReportDetails): PartMoment {

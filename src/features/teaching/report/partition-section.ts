@@ -1,7 +1,7 @@
 import { isSubmitted } from "../../../cluster/index.ts";
 import { isQuorum, termAt, type Entry, type LogIndex, type NodeId } from "../../../raft/index.ts";
 import type { TraceEvent } from "../../../trace/index.ts";
-import { joinWithAnd, type Translate } from "../../../views/wording/index.ts";
+import { joinWithAnd } from "../../../views/wording/index.ts";
 import { entryText } from "../../../views/wording/sentences/index.ts";
 import { logsCaption } from "./captions.ts";
 import { connectedComponents } from "./connected-components.ts";
@@ -21,7 +21,6 @@ import { clusterFigure, figureOf, paragraph, type ReportContext } from "./run-se
  */
 export function partitionTopic(context: ReportContext): Topic {
   const { details } = context;
-  const { t } = context.format;
   const partition =
     details.partitions.find((each) => acceptedIn(each, details).length > 0) ??
     details.partitions[0];
@@ -29,8 +28,8 @@ export function partitionTopic(context: ReportContext): Topic {
   const { first, last } = partition;
   const stranded = strandedIn(partition, context);
   const text = [
-    { ...first, text: t("The network is partitioned at {0}.", timeOf(first, t)) },
-    ...endFacts(partition, t),
+    { ...first, text: `The network is partitioned at ${timeOf(first)}.` },
+    ...endFacts(partition),
     ...(stranded === undefined ? [] : entryFacts(stranded, context)),
   ]
     .toSorted((one, other) => momentSortKey(one) - momentSortKey(other))
@@ -41,30 +40,27 @@ export function partitionTopic(context: ReportContext): Topic {
     clusterFigure(context, last),
     ...(stranded === undefined ? [] : [logsFigure(context, last)]),
   ];
-  const sections = [{ kind: "partition", heading: t("The partition"), blocks } as const];
-  return { start: first, sections, summary: summaryOf(stranded, t) };
+  const sections = [{ kind: "partition", heading: "The partition", blocks } as const];
+  return { start: first, sections, summary: summaryOf(stranded) };
 }
 
 function logsFigure(context: ReportContext, { part, seq }: PartMoment): Figure {
   const { format } = context;
   const logs = logsCaption(part.history.moment(seq), commitAt({ part, seq }), format);
-  const caption = `${format.t("The logs during the partition.")} ${logs}`;
+  const caption = `The logs during the partition. ${logs}`;
   return figureOf(context, part, { kind: "logs", seq, caption });
 }
 
-function summaryOf(stranded: StrandedEntries | undefined, t: Translate): string {
-  if (stranded === undefined) return t("The network is partitioned.");
+function summaryOf(stranded: StrandedEntries | undefined): string {
+  if (stranded === undefined) return "The network is partitioned.";
   const { named, fate } = stranded;
   if (fate.isLost && fate.repeated !== undefined)
-    return t(
-      "In a partition, a cut-off leader accepts {0}, but its copy is never committed.",
-      named,
-    );
+    return `In a partition, a cut-off leader accepts ${named}, but its copy is never committed.`;
   if (fate.isLost)
-    return t("In a partition, a cut-off leader accepts {0}, which Raft never commits.", named);
+    return `In a partition, a cut-off leader accepts ${named}, which Raft never commits.`;
   return fate.committed === undefined
-    ? t("In a partition, a cut-off leader accepts {0}.", named)
-    : t("In a partition, a cut-off leader accepts {0}, which Raft commits later.", named);
+    ? `In a partition, a cut-off leader accepts ${named}.`
+    : `In a partition, a cut-off leader accepts ${named}, which Raft commits later.`;
 }
 
 /** A sentence, and the moment that decides its place among the others. */
@@ -72,14 +68,14 @@ interface Fact extends PartMoment {
   readonly text: string;
 }
 
-function endFacts({ last, end }: ReportedPartition, t: Translate): readonly Fact[] {
+function endFacts({ last, end }: ReportedPartition): readonly Fact[] {
   if (end === null || end.part.gaps !== last.part.gaps) return [];
   if (!areContiguousParts(last.part, end.part))
-    return [{ ...last, text: t("The partition ends when the cluster is stopped.") }];
+    return [{ ...last, text: "The partition ends when the cluster is stopped." }];
   const text =
     end.part.history.moment(end.seq).view.cutLinks.size === 0
-      ? t("The network is healed at {0}.", timeOf(end, t))
-      : t("The partition ends at {0}.", timeOf(end, t));
+      ? `The network is healed at ${timeOf(end)}.`
+      : `The partition ends at ${timeOf(end)}.`;
   return [{ ...end, text }];
 }
 
@@ -133,9 +129,7 @@ function strandedIn(
   if (first === undefined || last === undefined) return undefined;
   const commands = accepted.map(({ entry }) => entryText(entry, format));
   const named =
-    commands.length > maxNamedEntries
-      ? format.t("{0} entries", commands.length)
-      : joinWithAnd(commands, format.t);
+    commands.length > maxNamedEntries ? `${commands.length} entries` : joinWithAnd(commands);
   return { first, isOne: first === last, named, fate: fateOf(first, last, details) };
 }
 
@@ -143,39 +137,31 @@ function entryFacts(
   { first, isOne, named, fate }: StrandedEntries,
   { details, format }: ReportContext,
 ): readonly Fact[] {
-  const { t, nameOf } = format;
+  const { nameOf } = format;
   const name = nameOf(first.node);
-  const facts: Fact[] = [
-    { ...first, text: t("The cut-off leader, {0}, accepts {1}.", name, named) },
-  ];
+  const facts: Fact[] = [{ ...first, text: `The cut-off leader, ${name}, accepts ${named}.` }];
   const { overwritten, isLost, committed, repeated } = fate;
   if (overwritten !== undefined) {
-    const when = timeOf(overwritten, t);
+    const when = timeOf(overwritten);
     const text = isOne
-      ? t("At {0}, a newer leader overwrites {1} in the log of {2}.", when, named, name)
-      : t("At {0}, a newer leader overwrites these entries in the log of {1}.", when, name);
+      ? `At ${when}, a newer leader overwrites ${named} in the log of ${name}.`
+      : `At ${when}, a newer leader overwrites these entries in the log of ${name}.`;
     facts.push({ ...overwritten, text });
   }
   if (committed !== undefined) {
-    const when = timeOf(committed, t);
+    const when = timeOf(committed);
     const text = isOne
-      ? t("The entry is committed by {0}.", when)
-      : t("These entries are committed by {0}.", when);
+      ? `The entry is committed by ${when}.`
+      : `These entries are committed by ${when}.`;
     facts.push({ ...committed, text });
   }
   const end = { part: details.last, seq: details.to };
   if (isLost) {
-    const text = isOne
-      ? t("The entry is never committed.")
-      : t("These entries are never committed.");
+    const text = isOne ? "The entry is never committed." : "These entries are never committed.";
     facts.push({ ...end, text });
     // The client may have sent its command again, to the next leader.
     if (repeated !== undefined) {
-      const again = t(
-        "Another entry with {0} is committed at index {1}.",
-        entryText(first.entry, format),
-        repeated,
-      );
+      const again = `Another entry with ${entryText(first.entry, format)} is committed at index ${repeated}.`;
       facts.push({ ...end, text: again });
     }
   }
@@ -237,6 +223,6 @@ function* eventsBetween(
   }
 }
 
-function timeOf({ part, seq }: PartMoment, t: Translate): string {
-  return formatTimeInRun({ part, time: part.history.timeAt(seq) }, t);
+function timeOf({ part, seq }: PartMoment): string {
+  return formatTimeInRun({ part, time: part.history.timeAt(seq) });
 }

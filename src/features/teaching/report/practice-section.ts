@@ -1,5 +1,4 @@
 import { visible } from "../../../cluster/index.ts";
-import type { Translate } from "../../../views/wording/index.ts";
 import {
   answersFileName,
   isGarbledName,
@@ -38,9 +37,8 @@ export interface PracticeSection {
 export function practiceSection(
   read: ReadAnswersResult,
   task: PracticeTask | undefined,
-  t: Translate,
 ): PracticeSection {
-  const heading = t("Puzzles and practice questions");
+  const heading = "Puzzles and practice questions";
   if (read.kind === "unreadable") {
     return { section: { kind: "practice", heading, blocks: [paragraph(read.problem)] }, name: "" };
   }
@@ -52,25 +50,21 @@ export function practiceSection(
     questionKinds.filter((kind) => answers.questions.has(kind));
   const blocks = [
     ...problems.map(paragraph),
-    ...puzzles.flatMap((puzzle) => puzzleBlocks(puzzle, answers, t)),
-    ...kinds.flatMap((kind) => questionBlocks(kind, answers, t)),
+    ...puzzles.flatMap((puzzle) => puzzleBlocks(puzzle, answers)),
+    ...kinds.flatMap((kind) => questionBlocks(kind, answers)),
   ];
   return { section: { kind: "practice", heading, blocks }, name: answers.name };
 }
 
-function puzzleBlocks(
-  puzzle: AssignedPuzzle,
-  answers: PracticeAnswers,
-  t: Translate,
-): readonly Block[] {
+function puzzleBlocks(puzzle: AssignedPuzzle, answers: PracticeAnswers): readonly Block[] {
   const moves = answers.puzzles.get(puzzle.id);
-  const { title, goal, made, result } = replayPuzzle(puzzle, moves ?? [], t);
+  const { title, goal, made, result } = replayPuzzle(puzzle, moves ?? []);
   const heading = { kind: "heading", text: title } as const;
-  if (moves === undefined) return [heading, paragraph(t("This puzzle is not solved yet."))];
+  if (moves === undefined) return [heading, paragraph("This puzzle is not solved yet.")];
   const list = { kind: "list", items: made, isNumbered: true } as const;
   return [
     heading,
-    paragraph(t("Goal: {0}", goal)),
+    paragraph(`Goal: ${goal}`),
     ...(made.length === 0 ? [] : [list]),
     paragraph(result),
   ];
@@ -78,52 +72,44 @@ function puzzleBlocks(
 
 const maxShown = 20;
 
-function questionBlocks(
-  kind: QuestionKind,
-  answers: PracticeAnswers,
-  t: Translate,
-): readonly Block[] {
-  const heading = { kind: "heading", text: questionTitleOf(kind, t) } as const;
+function questionBlocks(kind: QuestionKind, answers: PracticeAnswers): readonly Block[] {
+  const heading = { kind: "heading", text: questionTitleOf(kind) } as const;
   const given = answers.questions.get(kind) ?? [];
-  if (given.length === 0) return [heading, paragraph(t("No question is answered yet."))];
+  if (given.length === 0) return [heading, paragraph("No question is answered yet.")];
   const checked = given.map((answer) => {
-    const question = generateQuestion(kind, questionSeed(answer.name, kind, answer.number), t);
-    return { isRight: isRightAnswer(question, answer.picks), rows: rowsOf(question, answer, t) };
+    const question = generateQuestion(kind, questionSeed(answer.name, kind, answer.number));
+    return { isRight: isRightAnswer(question, answer.picks), rows: rowsOf(question, answer) };
   });
   const garbled = given.find(
     ({ name }, at) => isGarbledName(name) && checked[at]?.isRight !== true,
   );
   if (garbled !== undefined) {
-    const text = t(
-      "The name “{0}” seems damaged, so these answers cannot be marked. The questions are generated from the name: correct it in {1}.",
-      visible(garbled.name),
-      answersFileName,
-    );
+    const text = `The name “${visible(garbled.name)}” seems damaged, so these answers cannot be marked. The questions are generated from the name: correct it in ${answersFileName}.`;
     return [heading, paragraph(text)];
   }
   const right = checked.filter(({ isRight }) => isRight).length;
-  const tally = t("{0} right of {1} answered", right, given.length);
+  const tally = `${right} right of ${given.length} answered`;
   const columns = [
-    { title: t("Number"), looks: "number" },
-    { title: t("Question") },
-    { title: t("Answer") },
-    { title: t("Result") },
+    { title: "Number", looks: "number" },
+    { title: "Question" },
+    { title: "Answer" },
+    { title: "Result" },
   ] as const;
-  const caption = given.length > maxShown ? t("{0}; the last {1}", tally, maxShown) : tally;
+  const caption = given.length > maxShown ? `${tally}; the last ${maxShown}` : tally;
   const rows = checked.slice(-maxShown).flatMap((each) => each.rows);
   return [heading, { kind: "table", caption, columns, rows }];
 }
 
 /** One row for each part of the question. */
-function rowsOf({ parts }: Question, { number, picks }: GivenAnswer, t: Translate): Table["rows"] {
+function rowsOf({ parts }: Question, { number, picks }: GivenAnswer): Table["rows"] {
   return parts.map((part, at) => {
     const picked = picks[at] ?? [];
     // An edited file may pick anything, and any number of times.
     const labels = picked.slice(0, part.options.length).map((id) => {
       return part.options.find((option) => option.id === id)?.label ?? visible(id.slice(0, 20));
     });
-    const verdict = checkPartAnswer(part, picked).isRight ? t("right") : t("wrong");
-    const result = at < picks.length ? verdict : t("not answered");
+    const verdict = checkPartAnswer(part, picked).isRight ? "right" : "wrong";
+    const result = at < picks.length ? verdict : "not answered";
     return [at === 0 ? String(number) : "", part.prompt, labels.join(", "), result];
   });
 }

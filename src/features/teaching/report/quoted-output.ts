@@ -54,12 +54,10 @@ export class QuotedOutput {
   /** True if raftos has printed its harmless error. Those lines are never quoted. */
   readonly hasHarmlessErrors: boolean;
   readonly #lines: readonly LineAtMoment[];
-  readonly #format: FormatContext;
   readonly #shown = new Set<string>();
 
   /** With `hasOwnLines`, only what the nodes have printed is quoted. Our lines look like those of the lab's scripts. */
   constructor({ parts }: ReportDetails, format: FormatContext, hasOwnLines = false) {
-    this.#format = format;
     const all = parts.flatMap((part) => linesOf(part, format, hasOwnLines));
     this.#lines = hasOwnLines
       ? all.filter(({ line }) => !line.text.includes(harmlessRaftosError))
@@ -101,9 +99,7 @@ export class QuotedOutput {
     const silent = new Set(ofRun.filter((each) => each.staysDown).map(({ line }) => line.node));
     for (const { staysDown, line } of ofRun) if (!staysDown) silent.delete(line.node);
     const shown = nodes.filter((node) => !silent.has(node));
-    return this.#counted(
-      toOutputColumns(shown, this.#linesIn(run, interval), caption, this.#format),
-    );
+    return this.#counted(toOutputColumns(shown, this.#linesIn(run, interval), caption));
   }
 
   /**
@@ -121,7 +117,7 @@ export class QuotedOutput {
         linesFromLaterCrashes(this.#linesIn(run, { ...interval, from: winner }), winner.address),
     );
     const lines = this.#linesIn(run, interval).filter((line) => !later.has(line));
-    return this.#counted(toLeaderColumns(nodes, lines, this.#format));
+    return this.#counted(toLeaderColumns(nodes, lines));
   }
 
   #linesIn(run: number, { from, to }: OutputInterval): readonly ReportOutputLine[] {
@@ -143,7 +139,7 @@ export class QuotedOutput {
     const wanted = new Set(events.map((seq) => momentSortKey({ part, seq })));
     const lines = this.#lines.filter(({ order }) => wanted.has(order)).map(({ line }) => line);
     if (lines.length === 0) return [];
-    const excerpt = outputExcerptOf(lines, maxLines, this.#format);
+    const excerpt = outputExcerptOf(lines, maxLines);
     this.#count(excerpt);
     return [{ kind: "nodeOutput", caption, lines: excerpt }];
   }
@@ -169,7 +165,7 @@ function linesOf(
     const { seq, time, node, term, role, sign, staysDown = false } = outputLine;
     if (seq < from || seq >= to) return [];
     if (hasOwnLines && outputLine.text.startsWith(addedLinePrefix)) return [];
-    const status = format.t("term {0}, {1}", term, roleText(role, format.t));
+    const status = `term ${term}, ${roleText(role)}`;
     const text = sign === "down" || hasOwnLines ? withoutPaths(outputLine.text) : outputLine.text;
     const said = { time: stopwatchText(time), node: format.nameOf(node), status, text };
     const line = { ...said, isImportant: isImportantLine(outputLine) };

@@ -25,7 +25,7 @@ export function reportOfClusterHistory(
       clusterHistory.lacksEnd ||
       goesFurther(lab, history, history.membersAt(history.count, members)),
   };
-  const contradictions = hasContradictions(lab) ? [contradictionsSection(lab, options)] : [];
+  const contradictions = hasContradictions(lab) ? [contradictionsSection(lab)] : [];
   const run = { history, members, about, verdicts, files: lab.view(), problem: null, saved };
   return reportOfRun({ ...run, contradictions }, options);
 }

@@ -30,9 +30,9 @@ import { entriesTable } from "./tables.ts";
 
 /** Makes a report from the node files in a folder, whether raftos or Raft Lab wrote them. */
 export function reportOfFiles(lab: LabFolder, options: ReportOptions): Report {
-  const { title, name, t, draw, questions = [], leftOut = [] } = options;
+  const { title, name, draw, questions = [], leftOut = [] } = options;
   const view = lab.view();
-  const format: FormatContext = { t, nameOf: (address) => view.names.get(address) ?? address };
+  const format: FormatContext = { nameOf: (address) => view.names.get(address) ?? address };
   const figures = new FigureRenderer({
     history: historyFromStoredLogs(lab.logs()),
     members: rowsOf(lab),
@@ -41,68 +41,60 @@ export function reportOfFiles(lab: LabFolder, options: ReportOptions): Report {
     hasOnlyLogs: true,
   });
   const sections: readonly Section[] = [
-    questionsSection(questions, t),
+    questionsSection(questions),
     {
       kind: "nodesInFiles",
-      heading: t("The nodes"),
-      blocks: [paragraph(limitsText(view, format)), ...nodesTable(view, format)],
+      heading: "The nodes",
+      blocks: [paragraph(limitsText(view)), ...nodesTable(view)],
     },
     {
       kind: "nodeOutput",
-      heading: t("The leaders"),
-      blocks: [
-        ...leadersTable(view, format),
-        ...leaderTablesFromLogs(view, format),
-        ...leaderLinesInFiles(view, format),
-      ],
+      heading: "The leaders",
+      blocks: [...leadersTable(view), ...leaderTablesFromLogs(view), ...leaderLinesInFiles(view)],
     },
-    { kind: "entries", heading: t("The entries"), blocks: entriesBlocks(lab, figures, format) },
-    filesSection(storedNodeFiles(view), format),
-    contradictionsSection(lab, format),
+    { kind: "entries", heading: "The entries", blocks: entriesBlocks(lab, figures, format) },
+    filesSection(storedNodeFiles(view)),
+    contradictionsSection(lab),
     ...(options.practice === undefined ? [] : [options.practice]),
-    omissionsSection(leftOut, format),
-    appendixSection("nodeOutput", t("Node output"), nodeOutputColumns(view, format)),
+    omissionsSection(leftOut),
+    appendixSection("nodeOutput", "Node output", nodeOutputColumns(view)),
   ];
   return {
-    title: title ?? t("Raft lab report"),
+    title: title ?? "Raft lab report",
     name: name ?? null,
     date: null,
     summary: "",
-    labels: reportLabels(t),
+    labels: reportLabels(),
     sections: inReadingOrder(sections),
   };
 }
 
 /** Tells the reader what node files do not record, and so what the report lacks. */
-function limitsText({ nodeOutputs, labLogs }: FolderView, { t }: FormatContext): string {
+function limitsText({ nodeOutputs, labLogs }: FolderView): string {
   const haveTerms = labLogs.length > 0 || nodeOutputs.some(({ facts }) => facts.ledAt.size > 0);
   return haveTerms
-    ? t(
-        "This report is based on the node files. They do not record the messages between the nodes, so there are no pictures of the elections.",
-      )
-    : t(
-        "This report is based on the node files. They record neither the messages between the nodes nor when a term began, so the elections are left out.",
-      );
+    ? "This report is based on the node files. They do not record the messages between the nodes, so there are no pictures of the elections."
+    : "This report is based on the node files. They record neither the messages between the nodes nor when a term began, so the elections are left out.";
 }
 
-function nodesTable(view: FolderView, { t }: FormatContext): readonly Table[] {
+function nodesTable(view: FolderView): readonly Table[] {
   const nodes = [...new Set([...view.storages, ...view.logs].map(({ node }) => node))].toSorted();
   if (nodes.length === 0) return [];
   const rows = nodes.map((node) => {
     const storage = view.storageOf.get(node)?.storage;
     const shape = view.logOf.get(node)?.shape;
     const last = shape === undefined ? "" : String(shape.firstIndex + shape.entries.length - 1);
-    const vote = storage === undefined ? "" : (storage.votedFor ?? t("none"));
+    const vote = storage === undefined ? "" : (storage.votedFor ?? "none");
     return [nameOf(node, view), storage === undefined ? "" : String(storage.term), vote, last];
   });
   const columns = [
-    { title: t("Node") },
-    { title: t("Term"), looks: "number" },
-    { title: t("Vote"), looks: "code" },
-    { title: t("Last entry"), looks: "number" },
+    { title: "Node" },
+    { title: "Term", looks: "number" },
+    { title: "Vote", looks: "code" },
+    { title: "Last entry", looks: "number" },
   ] as const;
   return [
-    { kind: "table", caption: t("Each node's state, from its .storage and .log"), columns, rows },
+    { kind: "table", caption: "Each node's state, from its .storage and .log", columns, rows },
   ];
 }
 
@@ -137,11 +129,11 @@ function entriesBlocks(
 
 const maxProblems = 16;
 
-export function contradictionsSection(lab: LabFolder, { t }: Pick<FormatContext, "t">): Section {
+export function contradictionsSection(lab: LabFolder): Section {
   return {
     kind: "contradictions",
-    heading: t("Contradictions between the files"),
-    blocks: problemsBlocks(lab, t),
+    heading: "Contradictions between the files",
+    blocks: problemsBlocks(lab),
   };
 }
 
@@ -149,11 +141,10 @@ export function contradictionsSection(lab: LabFolder, { t }: Pick<FormatContext,
 export function ownNodesContradictionSections(
   { about }: Pick<RunToReport, "about">,
   lab: LabFolder,
-  format: Pick<FormatContext, "t">,
 ): readonly Section[] {
   const { logs } = lab.view();
   const areCompared = logs.length > 1 && logs.every(({ shape }) => !shape.isPacked);
-  return about?.run?.kind === "ownNodes" && areCompared ? [contradictionsSection(lab, format)] : [];
+  return about?.run?.kind === "ownNodes" && areCompared ? [contradictionsSection(lab)] : [];
 }
 
 export function hasContradictions(lab: LabFolder): boolean {
@@ -164,23 +155,22 @@ function isContradiction(problem: Problem): boolean {
   return isErrorOrWarning(problem) && !isBlankLastLine(problem);
 }
 
-function problemsBlocks(lab: LabFolder, t: FormatContext["t"]): readonly Block[] {
+function problemsBlocks(lab: LabFolder): readonly Block[] {
   const all = findRootCauses(lab).filter(isContradiction);
-  if (all.length === 0)
-    return [paragraph(t("Raft Lab found no contradictions between the files."))];
+  if (all.length === 0) return [paragraph("Raft Lab found no contradictions between the files.")];
   const rows = all.slice(0, maxProblems).map((problem) => {
     const { file, range } = problem.at;
-    const severity = problem.severity === "error" ? t("error") : t("warning");
+    const severity = problem.severity === "error" ? "error" : "warning";
     return [severity, `${file}:${range.start.line + 1}`, formatProblemMessage(problem)];
   });
   const columns = [
-    { title: t("Kind") },
-    { title: t("Where"), looks: "code" },
-    { title: t("What is wrong") },
+    { title: "Kind" },
+    { title: "Where", looks: "code" },
+    { title: "What is wrong" },
   ] as const;
   const left = all.length - rows.length;
   return [
-    { kind: "table", caption: t("What Raft Lab found"), columns, rows },
-    ...(left > 0 ? [paragraph(t("The table leaves out {0} more.", left))] : []),
+    { kind: "table", caption: "What Raft Lab found", columns, rows },
+    ...(left > 0 ? [paragraph(`The table leaves out ${left} more.`)] : []),
   ];
 }

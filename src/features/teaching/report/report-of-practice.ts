@@ -5,18 +5,18 @@ import { reportLabels, type ReportOptions } from "./report-of-run.ts";
 
 /** Makes the report of a student who has only solved puzzles and answered questions. */
 export function reportOfPractice(options: ReportOptions): Report {
-  const { title, name, t, practice, questions = [] } = options;
-  const own = t("What surprised you most, and which rule of Raft explains it?");
+  const { title, name, practice, questions = [] } = options;
+  const own = "What surprised you most, and which rule of Raft explains it?";
   const sections = [
-    questionsSection(questions.length > 0 ? questions : [own], t),
+    questionsSection(questions.length > 0 ? questions : [own]),
     ...(practice === undefined ? [] : [practice]),
   ];
   return {
-    title: title ?? t("Raft lab report"),
+    title: title ?? "Raft lab report",
     name: name ?? null,
     date: null,
     summary: "",
-    labels: reportLabels(t),
+    labels: reportLabels(),
     sections: inReadingOrder(sections),
   };
 }

@@ -80,36 +80,34 @@ export interface ReportOptions {
   readonly practice?: Section;
   /** Sentences about files that the report should embed, but cannot. */
   readonly leftOut?: readonly string[];
-  readonly t: FormatContext["t"];
   readonly draw: DrawPicture;
 }
 
 /** Makes the report of a run that was recorded event by event. */
 export function reportOfRun(run: RunToReport, options: ReportOptions): Report {
-  const { title, name, t, questions = [], leftOut = [] } = options;
+  const { title, name, questions = [], leftOut = [] } = options;
   const { about } = run;
-  const content = reportContentByTask(run, (each) => runContent(each, options), t);
-  const format: FormatContext = { t, nameOf: (id) => id };
+  const content = reportContentByTask(run, (each) => runContent(each, options));
   const sections = [
-    questionsSection(questions, t),
+    questionsSection(questions),
     ...content.sections,
     ...(options.practice === undefined ? [] : [options.practice]),
-    omissionsSection([...content.leftOut, ...leftOut], format),
+    omissionsSection([...content.leftOut, ...leftOut]),
   ] satisfies readonly Section[];
   return {
-    title: title ?? t("Raft lab report"),
+    title: title ?? "Raft lab report",
     name: name ?? null,
     date: about === null || about.date === null ? null : dateText(about.date),
     summary: content.summary,
-    labels: reportLabels(t),
+    labels: reportLabels(),
     sections: inReadingOrder(sections),
   };
 }
 
-function runContent(run: RunToReport, { t, draw }: ReportOptions): RunReportContent {
+function runContent(run: RunToReport, { draw }: ReportOptions): RunReportContent {
   const { history, members: first, about, saved } = run;
   const details = collectReportDetails(partsToReport(run), saved?.lacksEnd ?? false);
-  const format = { t, nameOf: namesIn(details) };
+  const format = { nameOf: namesIn(details) };
   const members = history.membersAt(details.to, first);
   const isOfScripts = about?.run?.kind === "ownNodes" && about.run.wire === "raftos";
   const figures = new FigureRenderer({
@@ -140,10 +138,10 @@ function runContent(run: RunToReport, { t, draw }: ReportOptions): RunReportCont
       : []),
     ...historySections(context),
     ...entriesSections(context),
-    filesSection(files, format),
+    filesSection(files),
     {
       kind: "rules",
-      heading: t("The rules of Raft"),
+      heading: "The rules of Raft",
       blocks: findingsBlocks(details, run.verdicts, format),
     },
     ...(run.contradictions ?? []),
@@ -178,33 +176,27 @@ function partsToReport({ history, members, about, saved }: RunToReport): readonl
 const maxGaps = 6;
 
 /** Says where the history has gaps. */
-function gapTexts({ parts, last, gaps }: ReportDetails, t: FormatContext["t"]): readonly string[] {
+function gapTexts({ parts, last, gaps }: ReportDetails): readonly string[] {
   const when = (part: ReportedPart, seq: number) => {
-    return formatTimeInRun({ part, time: part.history.timeAt(seq) }, t);
+    return formatTimeInRun({ part, time: part.history.timeAt(seq) });
   };
   const texts = parts.flatMap((part, at) => {
     const before = parts[at - 1];
     if (!part.isAfterGap) return [];
     if (before !== undefined) {
       const [from, to] = [when(before, before.to), when(part, part.from)];
-      return t("What happened between {0} and {1} was not kept.", from, to);
+      return `What happened between ${from} and ${to} was not kept.`;
     }
     return part.from === 0
-      ? t("The cluster has run before, but those runs are missing here.")
-      : t(
-          "The report begins at {0}. It does not show the earlier part of the run.",
-          when(part, part.from),
-        );
+      ? "The cluster has run before, but those runs are missing here."
+      : `The report begins at ${when(part, part.from)}. It does not show the earlier part of the run.`;
   });
   return [
     ...texts.slice(0, maxGaps),
-    ...(texts.length > maxGaps ? [t("There are more such gaps.")] : []),
+    ...(texts.length > maxGaps ? ["There are more such gaps."] : []),
     ...(gaps > last.gaps
       ? [
-          t(
-            "What happened after {0} was not kept. The report ends there, but it shows the node files as they are now.",
-            when(last, last.to),
-          ),
+          `What happened after ${when(last, last.to)} was not kept. The report ends there, but it shows the node files as they are now.`,
         ]
       : []),
   ];
@@ -213,16 +205,15 @@ function gapTexts({ parts, last, gaps }: ReportDetails, t: FormatContext["t"]): 
 /** Says what the run contains that the report does not show, and where to find it. */
 function leftOutTexts(
   { about, problem, missing = [], contradictions = [] }: RunToReport,
-  { details, format }: ReportContext,
+  { details }: ReportContext,
 ): readonly string[] {
-  const { t } = format;
   const texts: string[] = [];
   if (problem !== null) texts.push(problem);
   texts.push(...missing);
   if (about?.run?.kind === "ownNodes" && contradictions.length === 0)
-    texts.push(unobservedStateNote(t));
+    texts.push(unobservedStateNote());
   const { start } = details.history;
-  texts.push(...gapTexts(details, t));
+  texts.push(...gapTexts(details));
   if (
     details.gaps === 0 &&
     details.parts.length === 1 &&
@@ -230,50 +221,42 @@ function leftOutTexts(
     details.from === start.seq
   ) {
     const time = stopwatchText(start.time);
-    texts.push(t("The report begins at {0}. It does not show the earlier part of the run.", time));
+    texts.push(`The report begins at ${time}. It does not show the earlier part of the run.`);
   }
   const { length } = details.history.timeline.chapters;
   if (length > 1)
-    texts.push(t("The recording contains {0} tests. This report is about one of them.", length));
+    texts.push(`The recording contains ${length} tests. This report is about one of them.`);
   return texts;
 }
 
-function unquotedOutputSection({ nodeOutputs, format: { t } }: ReportContext): Section {
+function unquotedOutputSection({ nodeOutputs }: ReportContext): Section {
   const { shown, all } = nodeOutputs.counts;
   const texts: string[] = [];
   if (nodeOutputs.hasHarmlessErrors) {
     texts.push(
-      t(
-        "The node output leaves out a harmless AttributeError, which raftos prints from Python 3.8 on when a follower applies an entry.",
-      ),
+      "The node output leaves out a harmless AttributeError, which raftos prints from Python 3.8 on when a follower applies an entry.",
     );
   }
   if (shown < all) {
     texts.push(
-      t(
-        "The report shows {0} of the {1} lines of node output. Open the run in Raft Lab to read them all.",
-        shown,
-        all,
-      ),
+      `The report shows ${shown} of the ${all} lines of node output. Open the run in Raft Lab to read them all.`,
     );
   }
-  return appendixSection("nodeOutput", t("The rest of the node output"), texts.map(paragraph));
+  return appendixSection("nodeOutput", "The rest of the node output", texts.map(paragraph));
 }
 
-export function reportLabels(t: FormatContext["t"]): ReportLabels {
+export function reportLabels(): ReportLabels {
   return {
-    language: t("en"),
-    name: t("Name"),
-    date: t("Date"),
-    studentNumber: t("Student number"),
-    figure: t("Figure"),
-    important: t("important"),
-    answer: t("Answer"),
-    summary: t("Summary"),
-    appendix: t("Appendix"),
-    hint: t(
-      "To fill in this report, open it in VS Code with Raft Lab, which saves your name and answers in the file. A browser only shows and prints it.",
-    ),
+    language: "en",
+    name: "Name",
+    date: "Date",
+    studentNumber: "Student number",
+    figure: "Figure",
+    important: "important",
+    answer: "Answer",
+    summary: "Summary",
+    appendix: "Appendix",
+    hint: "To fill in this report, open it in VS Code with Raft Lab, which saves your name and answers in the file. A browser only shows and prints it.",
   };
 }
 

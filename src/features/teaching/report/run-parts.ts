@@ -1,7 +1,6 @@
 import type { Member } from "../../../cluster/index.ts";
 import { lastIndex, termAt, type LogIndex, type Millis, type Term } from "../../../raft/index.ts";
 import type { History } from "../../../run/history/index.ts";
-import type { Translate } from "../../../views/wording/index.ts";
 import { stopwatchText } from "./time-texts.ts";
 
 /** A run, or a piece of a long one. A cluster that is started again begins a new run, at the time 0. */
@@ -102,21 +101,20 @@ export function commitAt({ part, seq }: PartMoment): KnownCommit {
 }
 
 /** A time for a sentence, with its run if there are several. */
-export function formatTimeInRun(
-  { part, time }: { readonly part: ReportedPart; readonly time: Millis },
-  t: Translate,
-): string {
+export function formatTimeInRun({
+  part,
+  time,
+}: {
+  readonly part: ReportedPart;
+  readonly time: Millis;
+}): string {
   const text = stopwatchText(time);
-  return part.namesRun ? t("{0} of run {1}", text, part.run) : text;
+  return part.namesRun ? `${text} of run ${part.run}` : text;
 }
 
 /** A caption, with its run if there are several. */
-export function captionWithRun(
-  { namesRun, run }: ReportedPart,
-  caption: string,
-  t: Translate,
-): string {
-  return namesRun ? t("Run {0}: {1}", run, caption) : caption;
+export function captionWithRun({ namesRun, run }: ReportedPart, caption: string): string {
+  return namesRun ? `Run ${run}: ${caption}` : caption;
 }
 
 /** The cell of a table's column Run. It is empty if there is only one run. */

@@ -69,67 +69,50 @@ export interface ReportContext {
 const maxSpanMillis = 18_000;
 
 export function clusterSection(
-  { details, members, format }: ReportContext,
+  { details, members }: ReportContext,
   run: TraceMetadata["run"],
   isSaved: boolean,
 ): Section {
-  const { t } = format;
   const { timing } = details.history.moment(details.to);
-  const texts = [sourceText(run, details, format)];
+  const texts = [sourceText(run, details)];
   if (timing !== null) {
     const { electionTimeoutMillis: timeout, heartbeatMillis } = timing;
     texts.push(
-      t(
-        "The heartbeat interval is {0} ms, and the election timeout is {1} to {2} ms.",
-        heartbeatMillis,
-        timeout.min,
-        timeout.max,
-      ),
+      `The heartbeat interval is ${heartbeatMillis} ms, and the election timeout is ${timeout.min} to ${timeout.max} ms.`,
     );
   }
   const { history, from, to } = details;
   const lasted = history.timeAt(to) - history.timeAt(from + 1);
   // A saved history ends with the last work, and not with the run.
-  if (!isSaved) texts.push(t("The run lasts {0}.", secondsTakenText(lasted, 1)));
+  if (!isSaved) texts.push(`The run lasts ${secondsTakenText(lasted, 1)}.`);
   if (details.last.namesRun) {
-    texts.push(t("Each start of the cluster begins a new run, whose time counts from 0."));
+    texts.push("Each start of the cluster begins a new run, whose time counts from 0.");
   }
   const blocks: readonly Block[] = [
     { kind: "paragraph", text: texts.filter((text) => text !== "").join(" ") },
-    membersTable(details, members, format),
+    membersTable(details, members),
   ];
-  return { kind: "cluster", heading: t("The cluster"), blocks };
+  return { kind: "cluster", heading: "The cluster", blocks };
 }
 
-function sourceText(
-  run: TraceMetadata["run"],
-  { test }: ReportDetails,
-  { t }: FormatContext,
-): string {
+function sourceText(run: TraceMetadata["run"], { test }: ReportDetails): string {
   if (run?.kind === "ownNodes" && run.wire === "raftos") {
-    return t(
-      "The nodes are the scripts of “{0}”, with the library raftos. Raft Lab inferred their roles, terms and logs from their messages. The lines of node output are the scripts' own; Raft Lab added the time, the term and the role.",
-      run.name,
-    );
+    return `The nodes are the scripts of “${run.name}”, with the library raftos. Raft Lab inferred their roles, terms and logs from their messages. The lines of node output are the scripts' own; Raft Lab added the time, the term and the role.`;
   }
   if (run?.kind === "ownNodes") {
-    return t(
-      "The nodes are the program “{0}”, on the wire {1}. Raft Lab saw only their messages and their output: roles, terms and logs are inferred from the messages, and the tables of node output describe them in Raft Lab's words.",
-      run.name,
-      run.wire,
-    );
+    return `The nodes are the program “${run.name}”, on the wire ${run.wire}. Raft Lab saw only their messages and their output: roles, terms and logs are inferred from the messages, and the tables of node output describe them in Raft Lab's words.`;
   }
   const name = run?.kind === "recording" ? run.test : test?.name;
   if (test !== undefined && name !== undefined) {
-    return t("This is a recording of the test {0} of a Raft implementation in Go.", test.name);
+    return `This is a recording of the test ${test.name} of a Raft implementation in Go.`;
   }
   switch (run?.kind) {
     case "live":
-      return t("The nodes talk over sockets and keep their logs in files.");
+      return "The nodes talk over sockets and keep their logs in files.";
     case "simulation":
-      return t("The cluster is simulated.");
+      return "The cluster is simulated.";
     case "scenario":
-      return t("The cluster is simulated and follows the lesson “{0}”.", run.name);
+      return `The cluster is simulated and follows the lesson “${run.name}”.`;
     default:
       return "";
   }
@@ -137,11 +120,11 @@ function sourceText(
 
 /** Draws a moment of a part. */
 export function figureOf(
-  { figures, format }: ReportContext,
+  { figures }: ReportContext,
   part: ReportedPart,
   picture: PictureToDraw,
 ): Figure {
-  const caption = captionWithRun(part, picture.caption, format.t);
+  const caption = captionWithRun(part, picture.caption);
   return figures.of(part).draw({ ...picture, caption });
 }
 
@@ -159,7 +142,7 @@ export function leaderLines(
   start: PartMoment,
   elected: Omit<NodeMoment, "time"> | null,
 ): readonly Block[] {
-  const { details, members, nodeOutputs, format } = context;
+  const { details, members, nodeOutputs } = context;
   const [end] = [
     ...details.downEvents.filter(({ wasLeader }) => wasLeader),
     ...details.elections.flatMap(({ candidates }) => candidates.slice(0, 1)),
@@ -173,7 +156,7 @@ export function leaderLines(
   return (isOneRun ? [start] : [start, elected]).flatMap(({ part }) =>
     nodeOutputs.leaderColumns(nodeNames(context), part.run, interval, winner).map((block) => {
       const caption = [block.caption, ...leaderLineKey(block, context)].join(". ");
-      return { ...block, caption: captionWithRun(part, caption, format.t) };
+      return { ...block, caption: captionWithRun(part, caption) };
     }),
   );
 }
@@ -183,7 +166,7 @@ function leaderLineKey(
   { columns }: OutputColumns,
   { members, format }: ReportContext,
 ): readonly string[] {
-  const { t, nameOf } = format;
+  const { nameOf } = format;
   const texts = columns.flatMap(({ lines }) =>
     lines.flatMap((line) => (line.kind === "line" ? line.text : [])),
   );
@@ -191,8 +174,8 @@ function leaderLineKey(
   const keys = [
     ...members
       .filter(({ address }) => isNamed(address))
-      .map(({ id, address }) => t("{0} is {1}", address, nameOf(id))),
-    ...(isNamed("None") ? [t("None means that the node knows no leader")] : []),
+      .map(({ id, address }) => `${address} is ${nameOf(id)}`),
+    ...(isNamed("None") ? ["None means that the node knows no leader"] : []),
   ];
   return keys.length === 0 ? [] : [`${keys.join("; ")}.`];
 }
@@ -217,16 +200,8 @@ function electionBlocks(
   return [clusterFigure(context, { ...leader, seq }), ...leaderLines(context, start, leader)];
 }
 
-function electionDetails(
-  { format }: ReportContext,
-  { term }: ElectionWithWinner,
-  blocks: readonly Block[],
-): Section {
-  return appendixSection(
-    "electionSteps",
-    format.t("The election in term {0}, step by step", term),
-    blocks,
-  );
+function electionDetails({ term }: ElectionWithWinner, blocks: readonly Block[]): Section {
+  return appendixSection("electionSteps", `The election in term ${term}, step by step`, blocks);
 }
 
 /** The messages of an election from `start` on, if the history has them. */
@@ -253,32 +228,29 @@ export function firstElectionTopic(context: ReportContext): Topic {
 
 function firstElectionSections(context: ReportContext): readonly Section[] {
   const { details, format } = context;
-  const { t } = format;
-  const [kind, heading] = ["firstElection" as const, t("The first election")];
+  const [kind, heading] = ["firstElection" as const, "The first election"];
   const [first] = wonElections(details);
   if (first === undefined) {
     const text =
       details.gaps === 0
-        ? t("No leader was elected in this run.")
-        : t("No leader is elected in the part of the cluster's history that was kept.");
+        ? "No leader was elected in this run."
+        : "No leader is elected in the part of the cluster's history that was kept.";
     return [{ kind, heading, blocks: [paragraph(text)] }];
   }
   const blocks = electionBlocks(context, first);
   if (isFirstElection(first)) {
     const told = paragraph(firstElectionText(details, first, format));
-    const caption = t("The election of {0}.", format.nameOf(first.leader.node));
+    const caption = `The election of ${format.nameOf(first.leader.node)}.`;
     const figures = messageFigures(context, first, undefined, () => caption);
-    return [{ kind, heading, blocks: [told, ...blocks] }, electionDetails(context, first, figures)];
+    return [{ kind, heading, blocks: [told, ...blocks] }, electionDetails(first, figures)];
   }
   const text =
     wasElectedBeforeRecording(first) && details.parts.length === 1
-      ? t("The beginning of the run was not kept, so the first election is missing.")
-      : t(
-          "An earlier part of the cluster's history is missing, and it may have had other leaders.",
-        );
+      ? "The beginning of the run was not kept, so the first election is missing."
+      : "An earlier part of the cluster's history is missing, and it may have had other leaders.";
   return [
-    { kind, heading: t("The earliest known leader"), blocks: [paragraph(text), ...blocks] },
-    electionDetails(context, first, messageFigures(context, first)),
+    { kind, heading: "The earliest known leader", blocks: [paragraph(text), ...blocks] },
+    electionDetails(first, messageFigures(context, first)),
   ];
 }
 
@@ -302,7 +274,7 @@ function leaderChangeSections(
   change: ReportedLeaderChange,
 ): readonly Section[] {
   const { details, format } = context;
-  const { t, nameOf } = format;
+  const { nameOf } = format;
   if (change.across !== "nothing") return interruptedLeaderChange(context, change);
   const { before, next, downEvent } = change;
   const [name, heir] = [nameOf(before.leader.node), nameOf(next.leader.node)];
@@ -314,25 +286,19 @@ function leaderChangeSections(
   const terms = next.term - before.term;
   const heading =
     downEvent === null
-      ? t("The next leader")
-      : t("{0} and the next election", nodeDownHeading(downEvent, format));
+      ? "The next leader"
+      : `${nodeDownHeading(downEvent, format)} and the next election`;
   const first =
     downEvent === null
-      ? t(
-          "{0} becomes leader in term {1}. It replaces {2}, the leader of term {3}.",
-          heir,
-          next.term,
-          name,
-          before.term,
-        )
-      : t("{0} at {1}.", nodeDownText(downEvent, format), formatTimeInRun(downEvent, t));
-  const second = t("{0} is elected {1} later, in term {2}.", heir, took, next.term);
+      ? `${heir} becomes leader in term ${next.term}. It replaces ${name}, the leader of term ${before.term}.`
+      : `${nodeDownText(downEvent, format)} at ${formatTimeInRun(downEvent)}.`;
+  const second = `${heir} is elected ${took} later, in term ${next.term}.`;
   const lost =
     terms === 1
       ? ""
       : terms === 2
-        ? t("No candidate wins the term in between.")
-        : t("No candidate wins the {0} terms in between.", terms - 1);
+        ? "No candidate wins the term in between."
+        : `No candidate wins the ${terms - 1} terms in between.`;
   const reasons = whyTexts(context, before.leader, next.leader);
   const text = [first, ...(downEvent === null ? [] : [second]), lost].join(" ").trim();
   return [
@@ -341,7 +307,7 @@ function leaderChangeSections(
       heading,
       blocks: [paragraph(text), ...electionBlocks(context, next, start)],
     },
-    electionDetails(context, next, [
+    electionDetails(next, [
       ...(reasons.length === 0 ? [] : [{ kind: "list", items: reasons } as const]),
       ...messageFigures(context, next, start, ({ from }) =>
         leaderChangeText(details, change, from, format),
@@ -355,24 +321,24 @@ function interruptedLeaderChange(
   context: ReportContext,
   { before, next, downEvent, across }: ReportedLeaderChange,
 ): readonly Section[] {
-  const { t, nameOf } = context.format;
+  const { nameOf } = context.format;
   const [name, heir] = [nameOf(before.leader.node), nameOf(next.leader.node)];
   const texts = [
     downEvent === null
-      ? t("{0} was the leader of term {1}.", name, before.term)
-      : leaderDownText(downEvent, before.term, formatTimeInRun(downEvent, t), context.format),
+      ? `${name} was the leader of term ${before.term}.`
+      : leaderDownText(downEvent, before.term, formatTimeInRun(downEvent), context.format),
     across === "gap"
-      ? t("A part of what happens next is missing.")
-      : t("The cluster is stopped before another leader is elected, and is started again."),
+      ? "A part of what happens next is missing."
+      : "The cluster is stopped before another leader is elected, and is started again.",
     wasElectedBeforeRecording(next)
-      ? t("Later, {0} is the leader of term {1}.", heir, next.term)
-      : t("{0} is elected in term {1}, at {2}.", heir, next.term, formatTimeInRun(next.leader, t)),
+      ? `Later, ${heir} is the leader of term ${next.term}.`
+      : `${heir} is elected in term ${next.term}, at ${formatTimeInRun(next.leader)}.`,
   ];
   const ofDownEvent = downEvent === null ? "" : nodeDownHeading(downEvent, context.format);
   const headings =
     across === "gap"
-      ? [t("A later leader"), t("{0} and a later leader", ofDownEvent)]
-      : [t("The next leader"), t("{0} and the next election", ofDownEvent)];
+      ? ["A later leader", `${ofDownEvent} and a later leader`]
+      : ["The next leader", `${ofDownEvent} and the next election`];
   return [
     {
       kind: "leaderChange",
@@ -382,36 +348,36 @@ function interruptedLeaderChange(
         ...electionBlocks(context, next, downEvent ?? undefined),
       ],
     },
-    electionDetails(context, next, messageFigures(context, next)),
+    electionDetails(next, messageFigures(context, next)),
   ];
 }
 
 function withoutLeaderChange(context: ReportContext): Section {
   const { details, format } = context;
-  const { t, nameOf } = format;
+  const { nameOf } = format;
   const downEvent = findCrashWithoutSuccessor(details);
   const last = wonElections(details).at(-1);
   if (downEvent === undefined) {
     const text =
       details.gaps > 0
-        ? t("The part of the cluster's history that was kept shows no other leader.")
+        ? "The part of the cluster's history that was kept shows no other leader."
         : details.last.namesRun
-          ? t("No other leader is elected after that.")
-          : t("The leader does not change for the rest of the run.");
+          ? "No other leader is elected after that."
+          : "The leader does not change for the rest of the run.";
     return {
       kind: "leaderChange",
-      heading: t("After the election"),
+      heading: "After the election",
       blocks: last ? [paragraph(text)] : [],
     };
   }
-  const [name, when] = [nameOf(downEvent.node), formatTimeInRun(downEvent, t)];
+  const [name, when] = [nameOf(downEvent.node), formatTimeInRun(downEvent)];
   const texts = [
     downEvent.isScriptEnd
-      ? t("The leader, {0}, finishes its script at {1}.", name, when)
-      : t("The leader, {0}, crashes at {1}.", name, when),
+      ? `The leader, ${name}, finishes its script at ${when}.`
+      : `The leader, ${name}, crashes at ${when}.`,
     last?.gaps === details.gaps
-      ? t("No new leader is elected after that.")
-      : t("A part of what happens next is missing."),
+      ? "No new leader is elected after that."
+      : "A part of what happens next is missing.",
   ];
   const part = details.parts.findLast(({ run }) => run === downEvent.part.run) ?? downEvent.part;
   return {
@@ -434,20 +400,19 @@ export function outputSections(
   files: FolderView | null,
 ): readonly Section[] {
   const { details, nodeOutputs, format } = context;
-  const { t } = format;
   const { parts } = details;
-  const heading = t("Node output");
+  const heading = "Node output";
   const nodes = nodeNames(context);
   const change = findLeaderChangeToReport(details);
   const downEvent = change?.downEvent ?? findCrashWithoutSuccessor(details);
   const ofRun = (part: ReportedPart) =>
-    nodeOutputs.columns(nodes, part.run, captionWithRun(part, t("The output of each node"), t));
+    nodeOutputs.columns(nodes, part.run, captionWithRun(part, "The output of each node"));
   if (downEvent !== undefined) {
     const { part } = downEvent;
-    const captioned = (text: string) => captionWithRun(part, text, t);
+    const captioned = (text: string) => captionWithRun(part, text);
     const [before, after] = [
-      t("Before {0}", nodeDownText(downEvent, format)),
-      t("After {0}", nodeDownText(downEvent, format)),
+      `Before ${nodeDownText(downEvent, format)}`,
+      `After ${nodeDownText(downEvent, format)}`,
     ];
     const heir = change?.downEvent === downEvent ? change.next.leader.part : part;
     const blocks = [
@@ -457,22 +422,19 @@ export function outputSections(
     ];
     return [appendixSection("nodeOutput", heading, blocks)];
   }
-  if (files !== null && !details.history.isObserved && showsLeaderCrash(files, format)) {
+  if (files !== null && !details.history.isObserved && showsLeaderCrash(files)) {
     const text =
       parts.length === 1 && details.gaps === details.last.gaps
-        ? t("This output comes from the node files, which go further back than the run.")
-        : t("This output comes from the node files, which show more than the runs that were kept.");
-    const leaders = leaderLinesInFiles(files, format);
+        ? "This output comes from the node files, which go further back than the run."
+        : "This output comes from the node files, which show more than the runs that were kept.";
+    const leaders = leaderLinesInFiles(files);
     return [
       {
         kind: "nodeOutput",
-        heading: t("The leaders"),
+        heading: "The leaders",
         blocks: leaders.length === 0 ? [] : [paragraph(text), ...leaders],
       },
-      appendixSection("nodeOutput", heading, [
-        paragraph(text),
-        ...nodeOutputColumns(files, format),
-      ]),
+      appendixSection("nodeOutput", heading, [paragraph(text), ...nodeOutputColumns(files)]),
     ];
   }
   const [first = details.last] = parts;
@@ -499,9 +461,7 @@ function whyTexts(
   const textsOf = ({ part, seq }: NodeMoment): readonly string[] => {
     const [why] = stepTexts(part.history.stepBehind(seq), format);
     if (why === undefined) return [];
-    return [
-      why.section === "" ? why.text : format.t("{0} (Raft paper {1})", why.text, why.section),
-    ];
+    return [why.section === "" ? why.text : `${why.text} (Raft paper ${why.section})`];
   };
   // The note about a gap takes a line, too.
   if (moments.length <= maxReasons + 1) return moments.flatMap(textsOf);
@@ -509,7 +469,7 @@ function whyTexts(
   const last = moments.slice(2 - maxReasons).flatMap(textsOf);
   // The messages of other programs show no reasons.
   if (first.length + last.length === 0) return [];
-  return [...first, format.t("… {0} more steps", moments.length - maxReasons), ...last];
+  return [...first, `… ${moments.length - maxReasons} more steps`, ...last];
 }
 
 /** The table of faults has the first `maxIncidents` events. Of the later ones it has the crashes, up to `maxFaultRows`. */
@@ -519,33 +479,30 @@ const maxFaultRows = 32;
 /** Lists the crashes and restarts of nodes, the changes of the network, and the elections. */
 export function historySections(context: ReportContext): readonly Section[] {
   const { details, format } = context;
-  const { t } = format;
   const groups = inGroups(details.incidents);
   const shown = groups
     .filter((group, at) => at < maxIncidents || isNodeDown(group))
     .slice(0, maxFaultRows);
   const rows = shown.map((group) => [stopwatchText(group[0].event.time), groupText(group, format)]);
   const parts = shown.map(([{ part }]) => part);
-  const columns = [{ title: t("Time"), looks: "number" }, { title: t("What happens") }] as const;
+  const columns = [{ title: "Time", looks: "number" }, { title: "What happens" }] as const;
   const caption = details.downEvents.some(({ isScriptEnd }) => isScriptEnd)
-    ? t("Stops, restarts and network changes")
-    : t("Crashes, restarts and network changes");
+    ? "Stops, restarts and network changes"
+    : "Crashes, restarts and network changes";
   const left = groups.length - rows.length;
   const leftOut =
     left === 1
-      ? t("The table leaves out one later event.")
-      : t("The table leaves out {0} later events.", left);
+      ? "The table leaves out one later event."
+      : `The table leaves out ${left} later events.`;
   const faults = [
-    ...(rows.length === 0
-      ? []
-      : [withRunColumn({ kind: "table", caption, columns, rows }, parts, format)]),
+    ...(rows.length === 0 ? [] : [withRunColumn({ kind: "table", caption, columns, rows }, parts)]),
     ...(left > 0 ? [paragraph(leftOut)] : []),
   ];
   return [
-    { kind: "faults", heading: t("Faults"), blocks: faults },
+    { kind: "faults", heading: "Faults", blocks: faults },
     {
       kind: "terms",
-      heading: t("The terms and their leaders"),
+      heading: "The terms and their leaders",
       blocks: electionsTable(details, format),
     },
   ];
@@ -563,10 +520,10 @@ function groupText(group: Group, format: FormatContext): string {
   if (down.length > 0) {
     const names = formatNodeList(down, format);
     return down.length === 1
-      ? format.t("The cluster starts again, and {0} stays down", names)
-      : format.t("The cluster starts again, and {0} stay down", names);
+      ? `The cluster starts again, and ${names} stays down`
+      : `The cluster starts again, and ${names} stay down`;
   }
-  if (isFreshStart) return format.t("The cluster starts again, with all its nodes and links");
+  if (isFreshStart) return "The cluster starts again, with all its nodes and links";
   const events = group.map((each) => each.event);
   const text = areLinkEvents(events) ? formatLinkChanges(events, format) : eventText(event, format);
   return event.kind === "failed" ? withoutPaths(text) : text;
@@ -596,17 +553,15 @@ function inGroups(incidents: readonly Incident[]): readonly Group[] {
 
 export function entriesSections(context: ReportContext): readonly Section[] {
   const { details, nodeOutputs, format } = context;
-  const { t } = format;
   const { history, to, last } = details;
   const commit = commitAt({ part: last, seq: to });
   const caption = logsCaption(history.moment(to), commit, format);
   const write = firstWrite(details);
-  const about =
-    write && captionWithRun(write.part, t("Node output about entry {0}", write.index), t);
+  const about = write && captionWithRun(write.part, `Node output about entry ${write.index}`);
   return [
     {
       kind: "entries",
-      heading: t("The entries"),
+      heading: "The entries",
       blocks: [
         figureOf(context, last, { kind: "logs", seq: to, caption }),
         ...entriesTable(details, commit, format),
@@ -614,32 +569,29 @@ export function entriesSections(context: ReportContext): readonly Section[] {
     },
     appendixSection(
       "nodeOutput",
-      t("One entry, step by step"),
+      "One entry, step by step",
       write && about ? nodeOutputs.of(write.part, write.events, about) : [],
     ),
   ];
 }
 
-export function filesSection(files: readonly StoredNodeFiles[], format: FormatContext): Section {
-  const { t } = format;
+export function filesSection(files: readonly StoredNodeFiles[]): Section {
   if (files.length === 0) return { kind: "files", heading: "", blocks: [] };
   return {
     kind: "files",
-    heading: t("What each node has stored"),
+    heading: "What each node has stored",
     blocks: [
       paragraph(
-        t(
-          "The .log file holds the entries, .state_machine holds the values that they set, and .storage holds the term and the vote.",
-        ),
+        "The .log file holds the entries, .state_machine holds the values that they set, and .storage holds the term and the vote.",
       ),
-      ...compareNodeFiles(files, format),
+      ...compareNodeFiles(files),
     ],
   };
 }
 
-export function omissionsSection(texts: readonly string[], { t }: FormatContext): Section {
+export function omissionsSection(texts: readonly string[]): Section {
   const blocks = texts.length === 0 ? [] : [paragraph(texts.join(" "))];
-  return { kind: "omissions", heading: t("What this report leaves out"), blocks };
+  return { kind: "omissions", heading: "What this report leaves out", blocks };
 }
 
 export function figureTimeSpan(

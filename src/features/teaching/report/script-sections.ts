@@ -8,9 +8,8 @@ import { paragraph, type ReportContext } from "./run-sections.ts";
 /** The text files of a student's scripts, by task. Those whose lines are in the run's node output are left out. */
 export function scriptSections(
   files: FolderView,
-  { nodeOutputs, format }: ReportContext,
+  { nodeOutputs }: ReportContext,
 ): readonly Section[] {
-  const { t } = format;
   const byTask = Map.groupBy(
     files.nodeOutputs,
     ({ file }) => taskNumberOfOutputFile(file) ?? Infinity,
@@ -22,21 +21,19 @@ export function scriptSections(
     if (!isEarlier && ofTask.every(({ text }) => nodeOutputs.hasLinesOf(text))) return [];
     const view = { ...files, nodeOutputs: ofTask };
     const note = isEarlier
-      ? [paragraph(t("These files are from another run, which the figures do not show."))]
+      ? [paragraph("These files are from another run, which the figures do not show.")]
       : [];
-    const leaders = leaderLinesInFiles(view, format);
+    const leaders = leaderLinesInFiles(view);
     return [
       {
         kind: "nodeOutput",
-        heading: task === Infinity ? t("The leaders") : t("The leaders in task {0}", task),
+        heading: task === Infinity ? "The leaders" : `The leaders in task ${task}`,
         blocks: leaders.length === 0 ? [] : [...note, ...leaders],
       },
       appendixSection(
         "nodeOutput",
-        task === Infinity
-          ? t("What the scripts wrote")
-          : t("What the scripts of task {0} wrote", task),
-        [...note, ...nodeOutputColumns(view, format)],
+        task === Infinity ? "What the scripts wrote" : `What the scripts of task ${task} wrote`,
+        [...note, ...nodeOutputColumns(view)],
       ),
     ];
   });

@@ -27,27 +27,27 @@ export function formatRunSummary(
   return [
     ...leaderTexts(details, format),
     ...topics.flatMap(({ summary }) => summary ?? []),
-    ...entryTexts(details, format),
-    ...ruleTexts(details, hasRaftosViolation(about, details.history.findings), format),
-    ...(details.gaps > 0 ? [format.t("A part of the cluster's history is missing.")] : []),
+    ...entryTexts(details),
+    ...ruleTexts(details, hasRaftosViolation(about, details.history.findings)),
+    ...(details.gaps > 0 ? ["A part of the cluster's history is missing."] : []),
     ...(missing.every((each) => each === raftosViolationNotice)
       ? []
-      : [format.t("Not everything could be checked.")]),
+      : ["Not everything could be checked."]),
   ].join(" ");
 }
 
 function leaderTexts(details: ReportDetails, format: FormatContext): readonly string[] {
-  const { t, nameOf } = format;
+  const { nameOf } = format;
   const won = wonElections(details);
   const [first] = won;
-  if (first === undefined) return details.gaps === 0 ? [t("No leader is elected.")] : [];
+  if (first === undefined) return details.gaps === 0 ? ["No leader is elected."] : [];
   const name = nameOf(first.leader.node);
   const texts = [
     isFirstElection(first)
-      ? t("{0} wins the first election.", name)
+      ? `${name} wins the first election.`
       : wasElectedBeforeRecording(first) && details.parts.length === 1
-        ? t("{0} is the leader when the run begins.", name)
-        : t("{0} is the leader of term {1}.", name, first.term),
+        ? `${name} is the leader when the run begins.`
+        : `${name} is the leader of term ${first.term}.`,
   ];
   const change = findLeaderChangeToReport(details);
   if (change?.downEvent === null || change === undefined) return texts;
@@ -56,15 +56,12 @@ function leaderTexts(details: ReportDetails, format: FormatContext): readonly st
   const [old, heir] = [nameOf(before.leader.node), nameOf(next.leader.node)];
   const goesDown = nodeDownText(downEvent, format);
   if (change.across !== "nothing") {
-    return [
-      ...texts,
-      t("{0} as leader, and {1} is the leader of term {2}.", goesDown, heir, next.term),
-    ];
+    return [...texts, `${goesDown} as leader, and ${heir} is the leader of term ${next.term}.`];
   }
   const then =
     old === heir
-      ? t("{0} as leader and is elected again {1} later.", goesDown, took)
-      : t("{0} as leader, and {1} takes over {2} later.", goesDown, heir, took);
+      ? `${goesDown} as leader and is elected again ${took} later.`
+      : `${goesDown} as leader, and ${heir} takes over ${took} later.`;
   return [...texts, then];
 }
 
@@ -78,41 +75,35 @@ function submittedUpTo(index: LogIndex, { history, last, to }: ReportDetails): n
   return witness === undefined ? null : submittedCount(witness.log, index);
 }
 
-function entryTexts(details: ReportDetails, { t }: FormatContext): readonly string[] {
+function entryTexts(details: ReportDetails): readonly string[] {
   const { last, to, gaps } = details;
   const { index, known } = commitAt({ part: last, seq: to });
   if (known === "notAtAll") return [];
   if (known === "partly" || gaps > last.gaps) {
-    return index === 0 ? [] : [t("Entries are committed at least up to index {0}.", index)];
+    return index === 0 ? [] : [`Entries are committed at least up to index ${index}.`];
   }
   const count = submittedUpTo(index, details);
-  if (count === null) return [t("Entries up to index {0} are committed.", index)];
-  if (count === 0) return [t("No submitted entry is committed.")];
+  if (count === null) return [`Entries up to index ${index} are committed.`];
+  if (count === 0) return ["No submitted entry is committed."];
   return [
     count === 1
-      ? t("One submitted entry is committed.")
-      : t("In all, {0} submitted entries are committed.", count),
+      ? "One submitted entry is committed."
+      : `In all, ${count} submitted entries are committed.`,
   ];
 }
 
-function ruleTexts(
-  details: ReportDetails,
-  isOfRaftos: boolean,
-  { t }: FormatContext,
-): readonly string[] {
+function ruleTexts(details: ReportDetails, isOfRaftos: boolean): readonly string[] {
   const found = findingsOf(details).map(({ finding }) => finding);
-  if (found.length === 0) return [t("Raft Lab found no broken rule.")];
+  if (found.length === 0) return ["Raft Lab found no broken rule."];
   const proved = found.filter(({ certainty }) => certainty === "proved");
   if (isOfRaftos) {
     const hasDied = proved.some(({ rule }) => rule === "node-keeps-running");
     return [
-      t("raftos itself breaks a rule of Raft."),
-      ...(hasDied ? [t("A script dies of an error.")] : []),
+      "raftos itself breaks a rule of Raft.",
+      ...(hasDied ? ["A script dies of an error."] : []),
     ];
   }
   const count = new Set(proved.map(({ code }) => code)).size;
-  if (count === 0) return [t("Raft Lab suspects a mistake, but cannot prove it.")];
-  return [
-    count === 1 ? t("One rule of Raft is broken.") : t("{0} rules of Raft are broken.", count),
-  ];
+  if (count === 0) return ["Raft Lab suspects a mistake, but cannot prove it."];
+  return [count === 1 ? "One rule of Raft is broken." : `${count} rules of Raft are broken.`];
 }

@@ -28,21 +28,16 @@ const maxRows = 24;
 const maxMembers = 25;
 
 /** The members of the cluster, with the role and the term of each at the end of the run. */
-export function membersTable(
-  details: ReportDetails,
-  members: readonly Member[],
-  format: FormatContext,
-): Table {
-  const { t } = format;
+export function membersTable(details: ReportDetails, members: readonly Member[]): Table {
   const { view } = details.history.moment(details.to);
   const rows = members.slice(0, maxMembers).map(({ id, name, address }) => {
     const node = view.nodes.get(id);
     const isUp = node?.life.kind === "running";
-    const what = node === undefined || !isUp ? t("down") : roleText(node.role, format.t);
+    const what = node === undefined || !isUp ? "down" : roleText(node.role);
     if (node?.logged !== undefined) {
       const { hasRole, logEnd } = node.logged;
       const [term, last] = [node.currentTerm || "?", logEnd?.index ?? "?"];
-      return [name, address, hasRole || !isUp ? what : t("unknown"), String(term), String(last)];
+      return [name, address, hasRole || !isUp ? what : "unknown", String(term), String(last)];
     }
     return [
       name,
@@ -53,16 +48,16 @@ export function membersTable(
     ];
   });
   const columns = [
-    { title: t("Node") },
-    { title: t("Address"), looks: "code" },
-    { title: t("Role at the end") },
-    { title: t("Term"), looks: "number" },
-    { title: t("Last entry"), looks: "number" },
+    { title: "Node" },
+    { title: "Address", looks: "code" },
+    { title: "Role at the end" },
+    { title: "Term", looks: "number" },
+    { title: "Last entry", looks: "number" },
   ] as const;
   const caption =
     rows.length === members.length
-      ? t("The nodes")
-      : t("The first {0} of {1} nodes", rows.length, members.length);
+      ? "The nodes"
+      : `The first ${rows.length} of ${members.length} nodes`;
   return withoutEmptyColumns({ kind: "table", caption, columns, rows });
 }
 
@@ -77,14 +72,11 @@ interface HeldElection extends Omit<Election, "gaps"> {
 
 type ElectionSeries = readonly [HeldElection, ...HeldElection[]];
 
-function heldElections(
-  { elections, attempts }: ReportDetails,
-  { t }: FormatContext,
-): readonly HeldElection[] {
+function heldElections({ elections, attempts }: ReportDetails): readonly HeldElection[] {
   return [
-    ...elections.map((each) => ({ ...each, without: t("none"), isLost: each.leader === null })),
+    ...elections.map((each) => ({ ...each, without: "none", isLost: each.leader === null })),
     ...attempts.map((each) => {
-      const without = each.isLost ? t("not elected") : t("unknown");
+      const without = each.isLost ? "not elected" : "unknown";
       return { ...each, leader: null, votes: [], without };
     }),
   ]
@@ -125,8 +117,7 @@ function inSeries(held: readonly HeldElection[]): readonly ElectionSeries[] {
 
 /** One row for each election or series of failed elections, in order of time. */
 export function electionsTable(details: ReportDetails, format: FormatContext): readonly Block[] {
-  const { t } = format;
-  const held = heldElections(details, format);
+  const held = heldElections(details);
   const all = inSeries(held);
   // If there are too many rows, only the elections with a winner are shown.
   const won = all.filter(([{ leader }]) => leader !== null);
@@ -135,60 +126,54 @@ export function electionsTable(details: ReportDetails, format: FormatContext): r
   const table = withRunColumn(
     {
       kind: "table",
-      caption: t("Elections"),
+      caption: "Elections",
       columns: [
-        { title: t("Term"), looks: "number" },
-        { title: t("Candidates") },
-        { title: t("Leader") },
-        { title: t("Votes"), looks: "number" },
-        { title: t("Start"), looks: "number" },
-        { title: t("Elected"), looks: "number" },
-        { title: t("Voting took"), looks: "number" },
+        { title: "Term", looks: "number" },
+        { title: "Candidates" },
+        { title: "Leader" },
+        { title: "Votes", looks: "number" },
+        { title: "Start", looks: "number" },
+        { title: "Elected", looks: "number" },
+        { title: "Voting took", looks: "number" },
       ],
       rows: shown.map((series) => seriesRow(series, format)),
     },
     shown.map(([{ nodeMoment }]) => nodeMoment.part),
-    format,
   );
-  const blocks = [table, ...oldTermNote(shown, format)];
+  const blocks = [table, ...oldTermNote(shown)];
   if (shown.length === all.length) return blocks;
   const count = held.length - shown.length;
   const text =
     shown.length === won.length && count > 1
-      ? format.t("The table leaves out {0} elections without a known winner.", count)
-      : leftOutText(count, format);
+      ? `The table leaves out ${count} elections without a known winner.`
+      : leftOutText(count);
   return [...blocks, { kind: "paragraph", text }];
 }
 
 /** Without this, a term that is lower than the one above it looks like a mistake of the table. */
-function oldTermNote(rows: readonly ElectionSeries[], { t }: FormatContext): readonly Block[] {
+function oldTermNote(rows: readonly ElectionSeries[]): readonly Block[] {
   const terms = rows.map(([{ term }]) => term);
   if (terms.every((term, at) => term >= (terms[at - 1] ?? 0))) return [];
-  const text = t(
-    "The rows are in order of time. A node that has not learnt of the newer terms may start an election in an old one.",
-  );
+  const text =
+    "The rows are in order of time. A node that has not learnt of the newer terms may start an election in an old one.";
   return [{ kind: "paragraph", text }];
 }
 
 /** Adds a first column with the run of each row, if the report covers several runs. */
-export function withRunColumn(
-  table: Table,
-  parts: readonly (ReportedPart | undefined)[],
-  { t }: FormatContext,
-): Table {
+export function withRunColumn(table: Table, parts: readonly (ReportedPart | undefined)[]): Table {
   const cells = parts.map((part) => (part === undefined ? "" : runNumberCell(part)));
   if (cells.every((cell) => cell === "")) return table;
   return {
     ...table,
-    columns: [{ title: t("Run"), looks: "number" }, ...table.columns],
+    columns: [{ title: "Run", looks: "number" }, ...table.columns],
     rows: table.rows.map((row, at) => [cells[at] ?? "", ...row]),
   };
 }
 
-function leftOutText(count: number, { t }: FormatContext): string {
+function leftOutText(count: number): string {
   return count === 1
-    ? t("The table leaves out one election.")
-    : t("The table leaves out {0} elections.", count);
+    ? "The table leaves out one election."
+    : `The table leaves out ${count} elections.`;
 }
 
 function seriesRow(series: ElectionSeries, format: FormatContext): string[] {
@@ -197,7 +182,7 @@ function seriesRow(series: ElectionSeries, format: FormatContext): string[] {
   const terms = series.map(({ term }) => term).toSorted((one, other) => one - other);
   const nodes = new Set(series.flatMap(({ candidates }) => candidates.map(({ node }) => node)));
   const range = [...new Set([terms[0], terms.at(-1)])].join("–");
-  const result = format.t("no winner in {0} elections", series.length);
+  const result = `no winner in ${series.length} elections`;
   const begins = stopwatchText(first.nodeMoment.time);
   return [range, formatNodeList([...nodes], format), result, "", begins, "", ""];
 }
@@ -228,7 +213,6 @@ export function entriesTable(
   { index: commit, known }: KnownCommit,
   format: FormatContext,
 ): readonly Block[] {
-  const { t } = format;
   const { history, to } = details;
   const moment = history.moment(to);
   const nodes = [...moment.view.nodes.values()];
@@ -238,10 +222,10 @@ export function entriesTable(
   const leaders = new Map(details.elections.map(({ term, leader }) => [term, leader?.node]));
   const { shown, hidden } = selectShownIndexes(first, last);
   const committed = ({ index, fate, isCommitUnknown }: EntryStatus, term: Term): string => {
-    if (index <= commit) return commitTime(index, term, details.parts, format) ?? t("yes");
+    if (index <= commit) return commitTime(index, term, details.parts) ?? "yes";
     if (known === "wholly" && !isCommitUnknown)
-      return fate?.kind === "safe" ? t("not yet, but safe") : t("no");
-    return known === "wholly" && fate?.kind === "safe" ? t("unknown, but safe") : "";
+      return fate?.kind === "safe" ? "not yet, but safe" : "no";
+    return known === "wholly" && fate?.kind === "safe" ? "unknown, but safe" : "";
   };
   const rows = shown.flatMap((index) => {
     const status = history.entryStatus(index, moment);
@@ -255,20 +239,20 @@ export function entriesTable(
         entryText(entry, format),
         by === undefined ? "" : format.nameOf(by),
         committed(status, entry.term),
-        t("{0} of {1}", holders.length, copies.length),
+        `${holders.length} of ${copies.length}`,
       ],
     ];
   });
   const table: Table = {
     kind: "table",
-    caption: t("Entries"),
+    caption: "Entries",
     columns: [
-      { title: t("Index"), looks: "number" },
-      { title: t("Term"), looks: "number" },
-      { title: t("Command"), looks: "code" },
-      { title: t("Written by") },
-      { title: t("Committed"), looks: "number" },
-      { title: t("Copies"), looks: "number" },
+      { title: "Index", looks: "number" },
+      { title: "Term", looks: "number" },
+      { title: "Command", looks: "code" },
+      { title: "Written by" },
+      { title: "Committed", looks: "number" },
+      { title: "Copies", looks: "number" },
     ],
     rows,
   };
@@ -277,8 +261,8 @@ export function entriesTable(
   });
   return [
     ...(rows.length === 0 ? [] : [withoutEmptyColumns(table)]),
-    ...hiddenText(hidden, format),
-    ...(hasNoOp ? [{ kind: "paragraph", text: noOpText(rows.length > 0, format) } as const] : []),
+    ...hiddenText(hidden),
+    ...(hasNoOp ? [{ kind: "paragraph", text: noOpText(rows.length > 0) } as const] : []),
   ];
 }
 
@@ -287,29 +271,26 @@ function commitTime(
   index: LogIndex,
   term: Term,
   parts: readonly ReportedPart[],
-  { t }: FormatContext,
 ): string | undefined {
   const part = parts.findLast(({ committedBefore }) => committedBefore < index);
   const found = part?.history.commitOf(index);
   // After a start, a new leader commits all entries again. The first time may be in a gap.
   if (part === undefined || found === undefined || (part.gaps > 0 && found.term !== term))
     return undefined;
-  return formatTimeInRun({ part, time: part.history.timeAt(found.seq) }, t);
+  return formatTimeInRun({ part, time: part.history.timeAt(found.seq) });
 }
 
 /** Tells readers who have counted what they submitted why there are more entries. */
-function noOpText(hasTable: boolean, { t }: FormatContext): string {
+function noOpText(hasTable: boolean): string {
   return hasTable
-    ? t("The table leaves out no-ops, the empty entries that new leaders append.")
-    : t("A no-op is an empty entry that each new leader appends at the start of its term.");
+    ? "The table leaves out no-ops, the empty entries that new leaders append."
+    : "A no-op is an empty entry that each new leader appends at the start of its term.";
 }
 
-function hiddenText(
-  hidden: readonly [LogIndex, LogIndex] | null,
-  { t }: FormatContext,
-): readonly Block[] {
+function hiddenText(hidden: readonly [LogIndex, LogIndex] | null): readonly Block[] {
   if (hidden === null) return [];
-  return [{ kind: "paragraph", text: t("The table leaves out entries {0} to {1}.", ...hidden) }];
+  const [first, last] = hidden;
+  return [{ kind: "paragraph", text: `The table leaves out entries ${first} to ${last}.` }];
 }
 
 /** Leaves out columns without any value. */
@@ -343,7 +324,6 @@ export function findingsBlocks(
   verdicts: ReadonlyMap<string, RuleVerdict>,
   format: FormatContext,
 ): readonly Block[] {
-  const { t } = format;
   const inTest = findingsOf(details);
   const countOf = (wanted: RuleVerdict["kind"]) =>
     [...verdicts.values()].filter(({ kind }) => kind === wanted).length;
@@ -351,37 +331,34 @@ export function findingsBlocks(
   const verdict =
     inTest.length === 0
       ? holding === 0
-        ? t("Raft Lab found no broken rule.")
+        ? "Raft Lab found no broken rule."
         : details.gaps > 0
-          ? t(
-              "Raft Lab checked {0} rules after every event that was kept, and found none broken.",
-              holding,
-            )
-          : t("Raft Lab checked {0} rules after every event and found none broken.", holding)
+          ? `Raft Lab checked ${holding} rules after every event that was kept, and found none broken.`
+          : `Raft Lab checked ${holding} rules after every event and found none broken.`
       : inTest.length === 1
-        ? t("Raft Lab has one finding.")
-        : t("Raft Lab has {0} findings.", inTest.length);
+        ? "Raft Lab has one finding."
+        : `Raft Lab has ${inTest.length} findings.`;
   // In the report of a lab, this would read as work that the student has left undone.
   const unchecked = details.test === undefined ? 0 : countOf("notJudged");
-  const remark = t("This run does not record enough to check {0} other rules.", unchecked);
+  const remark = `This run does not record enough to check ${unchecked} other rules.`;
   const text = unchecked === 0 ? verdict : `${verdict} ${remark}`;
   const paragraph: Block = { kind: "paragraph", text };
   if (inTest.length === 0) return [paragraph];
   const table: Table = {
     kind: "table",
-    caption: t("Broken rules"),
+    caption: "Broken rules",
     columns: [
-      { title: t("Time"), looks: "number" },
-      { title: t("What happens") },
-      { title: t("Why it matters") },
-      { title: t("Raft paper") },
+      { title: "Time", looks: "number" },
+      { title: "What happens" },
+      { title: "Why it matters" },
+      { title: "Raft paper" },
     ],
     rows: inTest
       .slice(0, maxFindings)
       .flatMap(({ part, finding }) =>
         findingLines([finding], format).map((line) => [
-          formatTimeInRun({ part, time: part.history.timeAt(line.seq) }, t),
-          line.isHint === true ? t("Likely: {0}", line.text) : line.text,
+          formatTimeInRun({ part, time: part.history.timeAt(line.seq) }),
+          line.isHint === true ? `Likely: ${line.text}` : line.text,
           line.details,
           line.section,
         ]),
@@ -392,6 +369,6 @@ export function findingsBlocks(
   return [
     paragraph,
     table,
-    { kind: "paragraph", text: t("The table leaves out {0} later findings.", left) },
+    { kind: "paragraph", text: `The table leaves out ${left} later findings.` },
   ];
 }

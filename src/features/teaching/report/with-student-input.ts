@@ -1,4 +1,3 @@
-import type { Translate } from "../../../views/wording/index.ts";
 import type { Block, Report, Section } from "./model.ts";
 import { inReadingOrder } from "./outline.ts";
 import { isAnswerField, type ReportField } from "./page/fields.ts";
@@ -8,11 +7,7 @@ import { escapeHtmlText } from "./page/escape-html.ts";
  * Carries the fields of earlier reports over into a new one. An answer goes only under the very question that
  * it was typed under. If the new report does not ask that question, the answer is kept in a section of its own.
  */
-export function withStudentInput(
-  report: Report,
-  fields: readonly ReportField[],
-  t: Translate,
-): Report {
+export function withStudentInput(report: Report, fields: readonly ReportField[]): Report {
   const filled = fields.filter(({ text }) => text !== "");
   const left = filled.filter(isAnswerField);
   const take = (question: string): ReportField | undefined => {
@@ -31,7 +26,7 @@ export function withStudentInput(
       report.name ?? filled.find(({ kind }) => kind === "name")?.text ?? report.likelyName ?? null,
     studentNumber: filled.find(({ kind }) => kind === "studentNumber")?.text ?? "",
     date: isDateTyped ? date : (report.date ?? date ?? null),
-    sections: left.length === 0 ? sections : inReadingOrder([...sections, earlierSection(left, t)]),
+    sections: left.length === 0 ? sections : inReadingOrder([...sections, earlierSection(left)]),
   };
 }
 
@@ -42,12 +37,12 @@ function answersIn(fields: readonly (ReportField | undefined)[]) {
   };
 }
 
-function earlierSection(answers: readonly ReportField[], t: Translate): Section {
+function earlierSection(answers: readonly ReportField[]): Section {
   return {
     kind: "questions",
-    heading: earlierAnswersHeading(t),
+    heading: earlierAnswersHeading(),
     blocks: [
-      { kind: "paragraph", text: earlierAnswersNote(t) },
+      { kind: "paragraph", text: earlierAnswersNote() },
       {
         kind: "questions",
         isEarlier: true,
@@ -58,10 +53,10 @@ function earlierSection(answers: readonly ReportField[], t: Translate): Section 
   };
 }
 
-export function earlierAnswersHeading(t: Translate): string {
-  return t("Answers to earlier questions");
+export function earlierAnswersHeading(): string {
+  return "Answers to earlier questions";
 }
 
-export function earlierAnswersNote(t: Translate): string {
-  return t("An earlier version of this report asked these questions.");
+export function earlierAnswersNote(): string {
+  return "An earlier version of this report asked these questions.";
 }

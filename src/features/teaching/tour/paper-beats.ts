@@ -1,6 +1,5 @@
 import { majorityOf, type NodeId } from "../../../raft/index.ts";
 import type { Beat } from "../../../run/index.ts";
-import type { Translate } from "../../../views/wording/index.ts";
 import { paperTourStops } from "./paper-stops.ts";
 import type { RecordedTour, TourStopId } from "./record-paper-tour.ts";
 
@@ -11,11 +10,10 @@ const playMillis = { min: 3000, max: 6000 };
 export function paperTourBeats(
   recorded: RecordedTour,
   nameOf: (id: NodeId) => string,
-  t: Translate,
   hasRealCluster: boolean,
 ): readonly Beat[] {
-  const stops = paperTourStops(recorded, nameOf, t, hasRealCluster);
-  const questions = paperQuestions(recorded, nameOf, t);
+  const stops = paperTourStops(recorded, nameOf, hasRealCluster);
+  const questions = paperQuestions(recorded, nameOf);
   const timeAt = (seq = 0) => recorded.events[seq - 1]?.time ?? 0;
   return stops.map(({ id, seq, watch, title, text, section, focus }, at): Beat => {
     const before = stops[at - 1];
@@ -46,34 +44,33 @@ type PaperQuestion = NonNullable<Beat["question"]> & {
 function paperQuestions(
   { participants, members }: RecordedTour,
   nameOf: (id: NodeId) => string,
-  t: Translate,
 ): Partial<Record<TourStopId, PaperQuestion>> {
   const first = nameOf(participants.first);
   const size = members.length;
   const counts = [1, majorityOf(size), size];
   return {
     start: {
-      text: t("Whose timeout runs out first?"),
+      text: "Whose timeout runs out first?",
       choices: members.map(({ id }) => ({ text: nameOf(id), node: id })),
       right: members.findIndex(({ id }) => id === participants.first),
-      why: t("{0} had the shortest ring: the least time left.", first),
+      why: `${first} had the shortest ring: the least time left.`,
     },
     copies: {
-      text: t("When {0} commits the entry, how many nodes know that it is committed?", first),
-      choices: textChoices(counts.map((count) => t("{0} of {1}", count, size))),
+      text: `When ${first} commits the entry, how many nodes know that it is committed?`,
+      choices: textChoices(counts.map((count) => `${count} of ${size}`)),
       right: counts.indexOf(1),
-      why: t("Only the leader gets the replies, so only the leader can count them."),
+      why: "Only the leader gets the replies, so only the leader can count them.",
     },
     goesOn: {
-      text: t("{0} crashed as the leader. What is it right after its restart?", first),
+      text: `${first} crashed as the leader. What is it right after its restart?`,
       choices: textChoices([
-        t("Leader in term {0}", participants.firstTerm),
-        t("Follower in term 0"),
-        t("Follower in term {0}", participants.firstTerm),
-        t("Follower in term {0}", participants.secondTerm),
+        `Leader in term ${participants.firstTerm}`,
+        "Follower in term 0",
+        `Follower in term ${participants.firstTerm}`,
+        `Follower in term ${participants.secondTerm}`,
       ]),
       right: 2,
-      why: t("A node saves its term to disk, but not its role."),
+      why: "A node saves its term to disk, but not its role.",
     },
   };
 }

@@ -1,5 +1,4 @@
 import { majorityOf, type NodeId } from "../../../raft/index.ts";
-import type { Translate } from "../../../views/wording/index.ts";
 import {
   tourStopIds,
   type RecordedTour,
@@ -27,7 +26,6 @@ export interface TourStop {
 export function paperTourStops(
   { seqs, participants, members }: RecordedTour,
   nameOf: (id: NodeId) => string,
-  t: Translate,
   hasRealCluster = true,
 ): readonly TourStop[] {
   const size = members.length;
@@ -42,11 +40,7 @@ export function paperTourStops(
     majority: majorityOf(size),
     hasRealCluster,
   };
-  return tourStopIds.map((id) => ({
-    id,
-    seq: seqs[id],
-    ...pages[id](people, t),
-  }));
+  return tourStopIds.map((id) => ({ id, seq: seqs[id], ...pages[id](people) }));
 }
 
 /** The participants, with the names that the user sees in place of the ids. */
@@ -57,234 +51,149 @@ type People = TourParticipants & {
   readonly hasRealCluster: boolean;
 };
 
-type Page = (people: People, t: Translate) => Omit<TourStop, "id" | "seq">;
+type Page = (people: People) => Omit<TourStop, "id" | "seq">;
 
 /** The texts of each stop. Every sentence must be true in the recorded run: see test/features/teaching/unit/tour. */
 const pages: Readonly<Record<TourStopId, Page>> = {
-  start: ({ size }, t) => ({
-    watch: t("The nodes start."),
-    title: t("{0} nodes, and no leader yet", size),
+  start: ({ size }) => ({
+    watch: "The nodes start.",
+    title: `${size} nodes, and no leader yet`,
     text: [
-      t(
-        "Each circle is a node: a program that keeps a log. The goal is the same log on every node, even though any of them may crash. They all start as followers in term 0, with an empty log.",
-      ),
-      t(
-        "The ring around a node is its election timeout. Each node picks the length at random, so two timeouts rarely run out at the same time.",
-      ),
+      "Each circle is a node: a program that keeps a log. The goal is the same log on every node, even though any of them may crash. They all start as followers in term 0, with an empty log.",
+      "The ring around a node is its election timeout. Each node picks the length at random, so two timeouts rarely run out at the same time.",
     ],
     section: "§5.1",
     focus: "ring",
   }),
-  candidate: ({ first, firstAsked, firstTerm }, t) => ({
-    watch: t("Watch the rings run down."),
-    title: t("{0} starts an election", first),
+  candidate: ({ first, firstAsked, firstTerm }) => ({
+    watch: "Watch the rings run down.",
+    title: `${first} starts an election`,
     text: [
-      t(
-        "{0} has not heard from a leader in time. It starts term {1}, becomes a candidate (the diamond), votes for itself and asks the others for their votes. Each “vote?” is a RequestVote message.",
-        first,
-        firstTerm,
-      ),
-      t(
-        "The first request has just reached {0}, which votes for {1}. A node votes for at most one candidate per term, and saves its vote to disk before it replies.",
-        firstAsked,
-        first,
-      ),
+      `${first} has not heard from a leader in time. It starts term ${firstTerm}, becomes a candidate (the diamond), votes for itself and asks the others for their votes. Each “vote?” is a RequestVote message.`,
+      `The first request has just reached ${firstAsked}, which votes for ${first}. A node votes for at most one candidate per term, and saves its vote to disk before it replies.`,
     ],
     section: "§5.2",
     focus: "ring",
   }),
-  votes: ({ first, firstVoter, size, majority }, t) => ({
-    watch: t("Each “yes” is a reply that grants the vote."),
-    title: t("{0} has 2 of the {1} votes it needs", first, majority),
+  votes: ({ first, firstVoter, size, majority }) => ({
+    watch: "Each “yes” is a reply that grants the vote.",
+    title: `${first} has 2 of the ${majority} votes it needs`,
     text: [
-      t(
-        "The vote from {0} has arrived, and {1} also has its own. There is one dot around the diamond for each node; a filled dot is a vote.",
-        firstVoter,
-        first,
-      ),
-      t("A candidate needs {0} votes to win: a majority of all {1} nodes.", majority, size),
+      `The vote from ${firstVoter} has arrived, and ${first} also has its own. There is one dot around the diamond for each node; a filled dot is a vote.`,
+      `A candidate needs ${majority} votes to win: a majority of all ${size} nodes.`,
     ],
     section: "§5.2",
     focus: "ring",
   }),
-  leader: ({ first, firstTerm, size, majority }, t) => ({
-    watch: t("One more vote is enough."),
-    title: t("{0} is the leader of term {1}", first, firstTerm),
+  leader: ({ first, firstTerm, size, majority }) => ({
+    watch: "One more vote is enough.",
+    title: `${first} is the leader of term ${firstTerm}`,
     text: [
-      t(
-        "{2} has {0} of {1} votes, including its own, so it becomes the leader: the square with the crown. It does not have to wait for the other replies.",
-        majority,
-        size,
-        first,
-      ),
-      t(
-        "Any two majorities share a node, and that node votes only once per term. So a term can never have two leaders.",
-      ),
+      `${first} has ${majority} of ${size} votes, including its own, so it becomes the leader: the square with the crown. It does not have to wait for the other replies.`,
+      "Any two majorities share a node, and that node votes only once per term. So a term can never have two leaders.",
     ],
     section: "§5.2",
     focus: "ring",
   }),
-  heartbeats: ({ first }, t) => ({
-    watch: t("The new leader announces itself right away."),
-    title: t("Heartbeats prevent new elections"),
+  heartbeats: ({ first }) => ({
+    watch: "The new leader announces itself right away.",
+    title: "Heartbeats prevent new elections",
     text: [
-      t(
-        "The small dots are heartbeats from {0}: AppendEntries messages without entries. Each one resets the election timeout of the follower that receives it. So nobody starts an election as long as heartbeats keep arriving.",
-        first,
-      ),
-      t(
-        "The timeline shows the same events from left to right: a line for each node, and a stroke for each message. The double line is the leader.",
-      ),
+      `The small dots are heartbeats from ${first}: AppendEntries messages without entries. Each one resets the election timeout of the follower that receives it. So nobody starts an election as long as heartbeats keep arriving.`,
+      "The timeline shows the same events from left to right: a line for each node, and a stroke for each message. The double line is the leader.",
     ],
     section: "§5.2",
     focus: "timeline",
   }),
-  copies: ({ first, firstCopy, entry, size }, t) => ({
-    watch: t("A client sends the leader a command: x=1."),
-    title: t("{0} replicates the entry", first),
+  copies: ({ first, firstCopy, entry, size }) => ({
+    watch: "A client sends the leader a command: x=1.",
+    title: `${first} replicates the entry`,
     text: [
-      t(
-        "{0} has appended the command to its log as entry {1}, and sent it to all followers. {2} has received it, so 2 of {3} nodes have it.",
-        first,
-        entry,
-        firstCopy,
-        size,
-      ),
-      t(
-        "Each row is one node's log, and the term is shown above its entries. The entry is dashed because it is not committed yet: it could still be lost.",
-      ),
+      `${first} has appended the command to its log as entry ${entry}, and sent it to all followers. ${firstCopy} has received it, so 2 of ${size} nodes have it.`,
+      "Each row is one node's log, and the term is shown above its entries. The entry is dashed because it is not committed yet: it could still be lost.",
     ],
     section: "§5.3",
     focus: "logTable",
   }),
-  committed: ({ first, entry, majority, size }, t) => ({
-    watch: t("Each follower replies once it has saved the entry."),
-    title: t("Entry {0} is committed", entry),
+  committed: ({ first, entry, majority, size }) => ({
+    watch: "Each follower replies once it has saved the entry.",
+    title: `Entry ${entry} is committed`,
     text: [
-      t(
-        "{0} now knows that {1} of {2} nodes have stored the entry. That is a majority, and the entry is from the leader's own term, so it is committed and will never be lost. {0} applies it, x becomes 1, and the client gets its reply.",
-        first,
-        majority,
-        size,
-      ),
-      t(
-        "Entry {1} is filled now, and {0}'s commit index has reached it. The followers do not know yet that it is committed, so their state machines are still empty.",
-        first,
-        entry,
-      ),
+      `${first} now knows that ${majority} of ${size} nodes have stored the entry. That is a majority, and the entry is from the leader's own term, so it is committed and will never be lost. ${first} applies it, x becomes 1, and the client gets its reply.`,
+      `Entry ${entry} is filled now, and ${first}'s commit index has reached it. The followers do not know yet that it is committed, so their state machines are still empty.`,
     ],
     section: "§5.3",
     focus: "logTable",
   }),
-  known: ({ entry }, t) => ({
-    watch: t("The next heartbeats carry the news."),
-    title: t("The followers learn that it is committed"),
+  known: ({ entry }) => ({
+    watch: "The next heartbeats carry the news.",
+    title: "The followers learn that it is committed",
     text: [
-      t(
-        "Every AppendEntries carries the leader's commit index. Every node has now applied entry {0}, so x is 1 in all state machines.",
-        entry,
-      ),
-      t("All nodes apply the same commands in the same order, so they all reach the same state."),
+      `Every AppendEntries carries the leader's commit index. Every node has now applied entry ${entry}, so x is 1 in all state machines.`,
+      "All nodes apply the same commands in the same order, so they all reach the same state.",
     ],
     section: "§5.3",
     focus: "logTable",
   }),
-  crash: ({ first }, t) => ({
-    watch: t("Everything is quiet, until…"),
-    title: t("{0} crashes", first),
+  crash: ({ first }) => ({
+    watch: "Everything is quiet, until…",
+    title: `${first} crashes`,
     text: [
-      t(
-        "The leader is down, and has lost everything that was not on its disk. Nobody tells the followers: they just stop hearing from it.",
-      ),
-      t(
-        "Watch their rings. The heartbeats that were already sent still arrive. After that, nothing resets the timeouts.",
-      ),
+      "The leader is down, and has lost everything that was not on its disk. Nobody tells the followers: they just stop hearing from it.",
+      "Watch their rings. The heartbeats that were already sent still arrive. After that, nothing resets the timeouts.",
     ],
     section: "§5.2",
     focus: "ring",
   }),
-  secondCandidate: ({ first, second, secondTerm }, t) => ({
-    watch: t("Which follower times out first?"),
-    title: t("{0} is a candidate in term {1}", second, secondTerm),
+  secondCandidate: ({ first, second, secondTerm }) => ({
+    watch: "Which follower times out first?",
+    title: `${second} is a candidate in term ${secondTerm}`,
     text: [
-      t(
-        "{0} starts term {1} and asks for votes. Nodes and messages have the colour of their term, so you can watch the new term spread. The request to {2} goes unanswered.",
-        second,
-        secondTerm,
-        first,
-      ),
-      t(
-        "Each request carries the term and index of the candidate's last entry. A node votes no if its own log is more up-to-date. So only a candidate with every committed entry can win.",
-      ),
+      `${second} starts term ${secondTerm} and asks for votes. Nodes and messages have the colour of their term, so you can watch the new term spread. The request to ${first} goes unanswered.`,
+      "Each request carries the term and index of the candidate's last entry. A node votes no if its own log is more up-to-date. So only a candidate with every committed entry can win.",
     ],
     section: "§5.4.1",
     focus: "ring",
   }),
-  secondLeader: ({ second, secondTerm, entry, size, majority }, t) => ({
-    watch: t("{0} nodes are left. Are they enough?", size - 1),
-    title: t("{0} is the leader of term {1}", second, secondTerm),
+  secondLeader: ({ second, secondTerm, entry, size, majority }) => ({
+    watch: `${size - 1} nodes are left. Are they enough?`,
+    title: `${second} is the leader of term ${secondTerm}`,
     text: [
-      t(
-        "{0} votes are a majority of {1}: the crashed node still counts as a member. With {2} of {1} nodes down, no leader could be elected and no new entry could be committed.",
-        majority,
-        size,
-        size - majority + 1,
-      ),
-      t("Entry {0} was committed, so it is in {1}'s log, as Raft guarantees.", entry, second),
+      `${majority} votes are a majority of ${size}: the crashed node still counts as a member. With ${size - majority + 1} of ${size} nodes down, no leader could be elected and no new entry could be committed.`,
+      `Entry ${entry} was committed, so it is in ${second}'s log, as Raft guarantees.`,
     ],
     section: "§5.4",
     focus: "ring",
   }),
-  goesOn: ({ first, second, secondEntry, size }, t) => ({
-    watch: t("Another client, another command: x=2."),
-    title: t("A majority is enough to keep working"),
+  goesOn: ({ first, second, secondEntry, size }) => ({
+    watch: "Another client, another command: x=2.",
+    title: "A majority is enough to keep working",
     text: [
-      t(
-        "Entry {0}, x=2, is committed, and {1} of {2} nodes have it. {3} is still down, so its log ends earlier.",
-        secondEntry,
-        size - 1,
-        size,
-        first,
-      ),
-      t(
-        "The entry before it is a no-op, an empty entry that {0} appended when it was elected. A leader counts replicas only for entries from its own term. Committing the no-op also commits all earlier entries.",
-        second,
-      ),
+      `Entry ${secondEntry}, x=2, is committed, and ${size - 1} of ${size} nodes have it. ${first} is still down, so its log ends earlier.`,
+      `The entry before it is a no-op, an empty entry that ${second} appended when it was elected. A leader counts replicas only for entries from its own term. Committing the no-op also commits all earlier entries.`,
     ],
     section: "§5.4.2",
     focus: "logTable",
   }),
-  returns: ({ first, firstTerm, secondTerm }, t) => ({
-    watch: t("What about the node that crashed?"),
-    title: t("{0} comes back", first),
+  returns: ({ first, firstTerm, secondTerm }) => ({
+    watch: "What about the node that crashed?",
+    title: `${first} comes back`,
     text: [
-      t(
-        "It reads its term, its vote and its log from disk, and restarts as a follower in term {0}. It does not know yet that term {1} has begun.",
-        firstTerm,
-        secondTerm,
-      ),
-      t(
-        "The next AppendEntries from the new leader brings it the new term and the entries that it missed.",
-      ),
+      `It reads its term, its vote and its log from disk, and restarts as a follower in term ${firstTerm}. It does not know yet that term ${secondTerm} has begun.`,
+      "The next AppendEntries from the new leader brings it the new term and the entries that it missed.",
     ],
     section: "§5.5",
     focus: "ring",
   }),
-  end: ({ first, hasRealCluster }, t) => ({
-    watch: t("{0} catches up.", first),
-    title: t("That is the core of Raft"),
+  end: ({ first, hasRealCluster }) => ({
+    watch: `${first} catches up.`,
+    title: "That is the core of Raft",
     text: [
-      t(
-        "All logs match again. Each term has at most one leader. An entry from the leader's own term is committed once a majority has stored it, and so are all entries before it. For an older entry, a majority alone is not enough (Figure 8).",
-      ),
-      t(
-        "Any two majorities share a node, and no node votes for a log that is less up-to-date than its own. So every later leader has every committed entry.",
-      ),
+      "All logs match again. Each term has at most one leader. An entry from the leader's own term is committed once a majority has stored it, and so are all entries before it. For an older entry, a majority alone is not enough (Figure 8).",
+      "Any two majorities share a node, and no node votes for a log that is less up-to-date than its own. So every later leader has every committed entry.",
       hasRealCluster
-        ? t(
-            "Next, start a cluster of your own, with real sockets and files. Find its leader, and crash it.",
-          )
-        : t("Next, start a simulation of your own. Find its leader, and crash it."),
+        ? "Next, start a cluster of your own, with real sockets and files. Find its leader, and crash it."
+        : "Next, start a simulation of your own. Find its leader, and crash it.",
     ],
     section: "",
     focus: null,

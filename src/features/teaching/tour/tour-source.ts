@@ -1,18 +1,17 @@
 import { invariant } from "../../../raft/index.ts";
 import type { Beat, RunSource } from "../../../run/index.ts";
 import { scenarioSource } from "../../../sources/scenario/index.ts";
-import type { Translate } from "../../../views/wording/index.ts";
 import { tourTexts } from "./tour-texts.ts";
 
 /**
  * The runs of the guided tour, in order: the files in scenarios/tour. They lack the last beat of a lesson,
  * except for the last run, whose last beat is the tour's end page.
  */
-export function tourSources(t: Translate): readonly RunSource[] {
+export function tourSources(): readonly RunSource[] {
   return Object.values(tourTexts).map((text, at, all) => {
     const source = scenarioSource({ text, keep: Infinity });
     const toTourBeats = (beats: readonly Beat[]) =>
-      (at === all.length - 1 ? beats : beats.slice(0, -1)).map((beat) => translated(beat, t));
+      at === all.length - 1 ? beats : beats.slice(0, -1);
     return {
       ...source,
       async feed(into, signal) {
@@ -23,16 +22,4 @@ export function tourSources(t: Translate): readonly RunSource[] {
       },
     };
   });
-}
-
-/** l10n.test.ts puts these texts into the file for translators. */
-function translated(beat: Beat, translate: Translate): Beat {
-  const { text, chapter, question } = beat;
-  const choices = question?.choices.map((choice) => ({ ...choice, text: translate(choice.text) }));
-  return {
-    ...beat,
-    text: translate(text),
-    ...(chapter !== undefined && { chapter: translate(chapter) }),
-    ...(question && choices && { question: { ...question, choices } }),
-  };
 }

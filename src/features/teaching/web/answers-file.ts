@@ -47,10 +47,7 @@ export class AnswersFile {
     if (answers === undefined) return;
     const text = serializeAnswers(answers);
     // A tab of its own may not have the answers that were stored in another site's frame.
-    const copy = {
-      label: this.#host.t("Copy My Answers"),
-      press: () => void this.#copy(text),
-    };
+    const copy = { label: "Copy My Answers", press: () => void this.#copy(text) };
     if (download(answersFileName, "application/json", text, copy)) this.#inFile = answers;
   }
 
@@ -63,11 +60,10 @@ export class AnswersFile {
   async remove(): Promise<void> {
     const host = this.#host;
     const isSure = await host.confirmed({
-      question: host.t("Remove your answers from this browser?"),
-      detail: host.t(
+      question: "Remove your answers from this browser?",
+      detail:
         "Your name, your solved puzzles and your answers are then only in the files that you have downloaded.",
-      ),
-      yes: host.t("Remove"),
+      yes: "Remove",
     });
     if (!isSure) return;
     // On a page that has just opened, this finds out which task the answers belong to.
@@ -80,14 +76,13 @@ export class AnswersFile {
   async #copy(text: string): Promise<void> {
     const host = this.#host;
     if (!(await host.copied(text))) return await host.copy(text);
-    host.showDoneStatus(host.t("Copied. Paste the text into a file named {0}.", answersFileName));
+    host.showDoneStatus(`Copied. Paste the text into a file named ${answersFileName}.`);
   }
 
   async #load(file: File): Promise<void> {
     const host = this.#host;
     const read = readAnswers(await bytesOf(file));
-    if (read.kind === "unreadable")
-      return void host.refuse(host.t("Nothing was loaded. {0}", read.problem));
+    if (read.kind === "unreadable") return void host.refuse(`Nothing was loaded. ${read.problem}`);
     const status = await this.#guide.session.refresh();
     if (areFromDifferentStudents(status.answers, read.answers))
       return this.#refuseOther(status.answers, read.answers);
@@ -95,20 +90,15 @@ export class AnswersFile {
     await this.#guide.session.store((answers) => mergeLoadedAnswers(answers, read.answers, isWon));
     this.#inFile = mergeLoadedAnswers(this.#inFile, read.answers, isWon);
     const [damage] = read.problems;
-    if (damage === undefined)
-      host.showDoneStatus(host.t("The answers in {0} are loaded.", file.name));
-    else host.notify("warning", host.t("{0} The readable answers were loaded.", damage), []);
+    if (damage === undefined) host.showDoneStatus(`The answers in ${file.name} are loaded.`);
+    else host.notify("warning", `${damage} The readable answers were loaded.`, []);
     await host.execute("raftLab.practise");
   }
 
   #refuseOther(stored: PracticeAnswers, loaded: PracticeAnswers): void {
     const host = this.#host;
     host.refuse(
-      host.t(
-        "Nothing was loaded. The file has the answers of {0}, and this browser has those of {1}. If both are you, correct your name first. Otherwise choose Remove My Answers in the menu first.",
-        loaded.name,
-        stored.name,
-      ),
+      `Nothing was loaded. The file has the answers of ${loaded.name}, and this browser has those of ${stored.name}. If both are you, correct your name first. Otherwise choose Remove My Answers in the menu first.`,
     );
   }
 }

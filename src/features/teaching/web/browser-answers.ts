@@ -1,6 +1,5 @@
 import { readAnswers, type PracticeAnswers } from "../answers/index.ts";
 import { AnswerStorage } from "../practice/index.ts";
-import { inEnglish as t } from "../../../views/wording/sentences/index.ts";
 import { storedText, storeText } from "../../../hosts/web/ui/storage.ts";
 
 /**
@@ -51,14 +50,10 @@ export class BrowserAnswers {
       },
     };
     const damaged = () =>
-      t(
-        "Some of the answers in this browser are damaged. If you have downloaded them, load that file.",
-      );
-    this.storage = new AnswerStorage(backend, spare, t, {
+      "Some of the answers in this browser are damaged. If you have downloaded them, load that file.";
+    this.storage = new AnswerStorage(backend, spare, {
       unreadable: () =>
-        t(
-          "The earlier answers in this browser cannot be read. Your new answers are kept beside them. If you have downloaded the earlier ones, load that file.",
-        ),
+        "The earlier answers in this browser cannot be read. Your new answers are kept beside them. If you have downloaded the earlier ones, load that file.",
       damaged,
       copied: damaged,
       unwritten: () => null,

@@ -63,15 +63,15 @@ export class WebCourse {
     host.offer({ "raftLab.practise": (raw) => this.guide.practise(raw) }, context);
     this.section = {
       area: "sections",
-      label: host.t("Practice"),
+      label: "Practice",
       icon: "extensions",
       press: () => (this.#screen === null ? host.execute("raftLab.practise") : this.#reveal()),
       isCurrent: () => shell.front === "practice",
     };
     for (const [label, icon, press] of [
-      [host.t("Download My Answers"), "desktop-download", () => file.download()],
-      [host.t("Load My Answers…"), "folder-opened", () => file.chooseAndLoad()],
-      [host.t("Remove My Answers…"), "trash", () => file.remove()],
+      ["Download My Answers", "desktop-download", () => file.download()],
+      ["Load My Answers…", "folder-opened", () => file.chooseAndLoad()],
+      ["Remove My Answers…", "trash", () => file.remove()],
     ] as const) {
       shell.add({ area: "menu", label, icon, press });
     }
@@ -103,10 +103,7 @@ export class WebCourse {
 
   /** The page's task, or why it cannot be read; undefined if the page has none. */
   async #packedTask(): Promise<PackedTask | string | undefined> {
-    const { t } = this.#context.host;
-    const damaged = t(
-      "The task in this page cannot be read. Get the page again from your teacher.",
-    );
+    const damaged = "The task in this page cannot be read. Get the page again from your teacher.";
     try {
       const files = await (await readEmbeddedPageData()).course?.();
       return files && (unpackTask(files) ?? damaged);
@@ -129,11 +126,11 @@ export class WebCourse {
   }
 
   #reveal(): void {
-    const { host, shell } = this.#context;
+    const { shell } = this.#context;
     shell.toFront("practice");
     if (this.#frame === undefined) {
       const onMessage = (request: unknown) => this.#onMessage(request);
-      this.#frame = new PageFrame({ name: "practice", title: host.t("Raft Practice"), onMessage });
+      this.#frame = new PageFrame({ name: "practice", title: "Raft Practice", onMessage });
       shell.containers.practice.append(this.#frame.element);
     }
     // A page in another site's frame must not take the focus from that site.
@@ -150,11 +147,11 @@ export class WebCourse {
   /** A hidden frame has no size to draw in. */
   #post(): void {
     if (this.#screen === null || this.#context.shell.front !== "practice") return;
-    this.#frame?.post({ screen: this.#screen, strings: {} } satisfies PracticeUpdate);
+    this.#frame?.post({ screen: this.#screen } satisfies PracticeUpdate);
   }
 
   #warnOfStorage(): void {
-    const { host, shell } = this.#context;
+    const { shell } = this.#context;
     if (this.#answers.canStore || this.#screen === null) {
       this.#warning?.dispose();
       this.#warning = undefined;
@@ -163,12 +160,8 @@ export class WebCourse {
     // The site around a frame can also forbid downloads, and the question before leaving.
     this.#warning ??= shell.warn(
       parent === window
-        ? host.t(
-            "This browser cannot store your answers. Choose Download My Answers before you leave.",
-          )
-        : host.t(
-            "Your answers cannot be stored here. Open this page in its own tab before you begin, or choose Download My Answers before you leave.",
-          ),
+        ? "This browser cannot store your answers. Choose Download My Answers before you leave."
+        : "Your answers cannot be stored here. Open this page in its own tab before you begin, or choose Download My Answers before you leave.",
     );
   }
 }

@@ -1,6 +1,5 @@
 import { html, nothing, render, type TemplateResult } from "lit";
 import type { OutlineRow } from "../practice/index.ts";
-import { inEnglish as t } from "../../../views/wording/sentences/index.ts";
 import { icon } from "../../../hosts/web/ui/icon.ts";
 
 export interface OutlineActions {
@@ -53,13 +52,13 @@ export class OutlineList {
   #draw(): void {
     const task = this.#rows.find(({ key }) => key === "task");
     const summary = this.#isInFront ? undefined : task;
-    const view = html`<nav class="outline" aria-label=${t("Course")}>
+    const view = html`<nav class="outline" aria-label="Course">
       <button
         class="outline-toggle"
         aria-expanded=${this.#isInFront}
         @click=${() => this.#toFront(!this.#isInFront)}
       >
-        ${icon("list-unordered")}<span>${summary?.label ?? t("Course")}</span>
+        ${icon("list-unordered")}<span>${summary?.label ?? "Course"}</span>
         <small>${summary?.description}</small
         >${icon(this.#isInFront ? "chevron-up" : "chevron-down")}
       </button>
@@ -69,10 +68,10 @@ export class OutlineList {
           class="button ${task === undefined ? "" : "primary"}"
           @click=${() => this.#actions.download()}
         >
-          ${icon("desktop-download")}${t("Download My Answers")}
+          ${icon("desktop-download")}${"Download My Answers"}
         </button>
-        ${task === undefined ? nothing : html`<p>${t("Hand in that file. This page sends nothing to your teacher.")}</p>`}
-        ${isStoredByPath ? html`<p>${t("Firefox forgets your answers if you move or rename this page. Download them first.")}</p>` : nothing}
+        ${task === undefined ? nothing : html`<p>${"Hand in that file. This page sends nothing to your teacher."}</p>`}
+        ${isStoredByPath ? html`<p>${"Firefox forgets your answers if you move or rename this page. Download them first."}</p>` : nothing}
       </div>
     </nav>`;
     render(view, this.#container);

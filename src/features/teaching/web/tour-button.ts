@@ -6,7 +6,7 @@ import type { WebContext } from "../../../hosts/web/window/web-context.ts";
 export function tourButton({ host, panel, shell }: WebContext, guide: TourGuide): BarItem {
   return {
     area: "sections",
-    label: host.t("Tour"),
+    label: "Tour",
     icon: "compass",
     press: () =>
       guide.tour?.isPaperLesson === false ? panel.show() : host.execute("raftLab.startTour"),

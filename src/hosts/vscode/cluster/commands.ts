@@ -1,4 +1,4 @@
-import { commands, l10n } from "vscode";
+import { commands } from "vscode";
 import {
   isOtherRun,
   panelContentKind,
@@ -39,9 +39,7 @@ function openFileCommand(which: "nodeOutput" | "log"): WindowCommand {
     return which === "nodeOutput"
       ? commands.executeCommand("raftLab.followAccounts")
       : refuse(
-          l10n.t(
-            "Raft Lab knows the logs of your own nodes only from their messages. The panel shows them.",
-          ),
+          "Raft Lab knows the logs of your own nodes only from their messages. The panel shows them.",
         );
   };
   return async (raw, context) => {

@@ -1,4 +1,4 @@
-import { l10n, type LogOutputChannel } from "vscode";
+import type { LogOutputChannel } from "vscode";
 import type { NodeId } from "../../../raft/index.ts";
 import type { FolderLost, OpenOptions } from "../../../sources/live/index.ts";
 import { errorText } from "../../../platform/node/index.ts";
@@ -46,10 +46,7 @@ function notifyWarning(text: string, channel: LogOutputChannel): void {
  * have all entries, so the way out must keep them.
  */
 function gitAdvice({ shown }: ClusterFolder): string {
-  return l10n.t(
-    'If git now refuses a command, stop the cluster, and move {0} out of the repository. Run "git checkout -- {0}", and repeat the refused command. Then copy the moved files back, unless that command was a pull.',
-    shown,
-  );
+  return `If git now refuses a command, stop the cluster, and move ${shown} out of the repository. Run "git checkout -- ${shown}", and repeat the refused command. Then copy the moved files back, unless that command was a pull.`;
 }
 
 /** Two clusters that write to one folder would damage its files, so this one ends. */
@@ -62,7 +59,7 @@ async function stopOnFolderLost(
   channel.error(text);
   // Start Raft Cluster finds the folder under its new name.
   const again: NotificationButton = {
-    label: l10n.t("Start Raft Cluster"),
+    label: "Start Raft Cluster",
     command: "raftLab.startCluster",
   };
   notify("error", text, error.loss.kind === "moved" ? [again] : [showOutputButton()]);
@@ -71,49 +68,29 @@ async function stopOnFolderLost(
 
 export function folderLostText({ shown }: ClusterFolder, { loss }: FolderLost): string {
   if (loss.kind === "moved") {
-    return l10n.t(
-      "The folder {0} was moved, renamed or deleted, so its cluster has been stopped.",
-      shown,
-    );
+    return `The folder ${shown} was moved, renamed or deleted, so its cluster has been stopped.`;
   }
   return loss.host === null
-    ? l10n.t("The cluster in {0} was started elsewhere, so it has been stopped here.", shown)
-    : l10n.t(
-        "The cluster in {0} was started on another computer, so it has been stopped here.",
-        shown,
-      );
+    ? `The cluster in ${shown} was started elsewhere, so it has been stopped here.`
+    : `The cluster in ${shown} was started on another computer, so it has been stopped here.`;
 }
 
 function cannotConnectText(error: Error): string {
-  return l10n.t(
-    "The nodes cannot connect to each other on 127.0.0.1: {0}. A firewall or a security program may block them. They keep trying.",
-    errorText(error),
-  );
+  return `The nodes cannot connect to each other on 127.0.0.1: ${errorText(error)}. A firewall or a security program may block them. They keep trying.`;
 }
 
 function fileLockedText(file: string): string {
-  return l10n.t(
-    "Another program has {0} open. Raft Lab will keep trying for up to a minute.",
-    file,
-  );
+  return `Another program has ${file} open. Raft Lab will keep trying for up to a minute.`;
 }
 
 function rewrittenText(file: string, keptAs: string | null): string {
   return keptAs === null
-    ? l10n.t("{0} was deleted while the cluster was running. It has been written again.", file)
-    : l10n.t(
-        "{0} was changed by another program while the cluster was running. It has been written again, and the changed version is kept as {1}.",
-        file,
-        keptAs,
-      );
+    ? `${file} was deleted while the cluster was running. It has been written again.`
+    : `${file} was changed by another program while the cluster was running. It has been written again, and the changed version is kept as ${keptAs}.`;
 }
 
 function movedAsideText(file: string, keptAs: string): string {
-  return l10n.t(
-    "{0} is from another time in the cluster's history, so no node may start from it. It is kept as {1}.",
-    file,
-    keptAs,
-  );
+  return `${file} is from another time in the cluster's history, so no node may start from it. It is kept as ${keptAs}.`;
 }
 
 interface FailedFile {
@@ -132,7 +109,7 @@ function notifyWriteFailed(
 ): void {
   // While the cluster is being opened, the names of its nodes are not known here yet.
   const name = lab.latestStarted?.format.nameOf(node) ?? node.replace("n", "node");
-  const text = l10n.t("{0} can no longer write {1}: {2}", name, file, errorText(error));
+  const text = `${name} can no longer write ${file}: ${errorText(error)}`;
   channel.error(text);
   notify("warning", text, [showOutputButton()]);
 }

@@ -1,5 +1,3 @@
-import { l10n } from "vscode";
-
 /**
  * Explains why the lab's folder cannot be used, and what the user can do about it. Undefined if the error
  * is about something else.
@@ -11,27 +9,15 @@ export function folderFailureText(error: unknown, folder: string): string | unde
     case "EROFS":
     // Node.js gives this code, too, if it cannot make a folder on a read-only disk.
     case "ENOENT":
-      return l10n.t(
-        "The folder {0} is not writable. Change its permissions, or choose another folder in the settings.",
-        folder,
-      );
+      return `The folder ${folder} is not writable. Change its permissions, or choose another folder in the settings.`;
     case "EEXIST":
     case "ENOTDIR":
-      return l10n.t(
-        "The folder {0} cannot be created, because a file has that name. Rename the file, or choose another folder in the settings.",
-        folder,
-      );
+      return `The folder ${folder} cannot be created, because a file has that name. Rename the file, or choose another folder in the settings.`;
     case "ENOSPC":
     case "EDQUOT":
-      return l10n.t(
-        "The disk with the folder {0} is full. Free some space, then try again.",
-        folder,
-      );
+      return `The disk with the folder ${folder} is full. Free some space, then try again.`;
     case "ENAMETOOLONG":
-      return l10n.t(
-        "The path of the folder {0} is too long. Choose a shorter one in the settings.",
-        folder,
-      );
+      return `The path of the folder ${folder} is too long. Choose a shorter one in the settings.`;
     default:
       return undefined;
   }

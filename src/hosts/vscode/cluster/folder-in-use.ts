@@ -1,4 +1,3 @@
-import { l10n } from "vscode";
 import { unreachable } from "../../../raft/index.ts";
 import type { FolderInUse } from "../../../sources/live/index.ts";
 import { notify, notifyWithButtons, refuse, type Refused } from "../ui/notifications.ts";
@@ -16,8 +15,7 @@ export function refuseFolderInUse(
 ): Refused {
   if (startHere === null) return refuse(stopItThereText(shown, used));
   const text = folderInUseText(shown, used);
-  const buttons =
-    used.holder === "cannotBeAsked" ? [] : [{ label: l10n.t("Stop It and Start Here") }];
+  const buttons = used.holder === "cannotBeAsked" ? [] : [{ label: "Stop It and Start Here" }];
   void notifyWithButtons("warning", text, buttons).then((pressed) => pressed && startHere());
   return { refused: text };
 }
@@ -29,10 +27,7 @@ export async function stopForOtherWindow(
 ): Promise<void> {
   // The cluster may still be starting. The other window then asks again.
   if (lab.started.kind !== "running") return;
-  const text = l10n.t(
-    "The cluster in {0} was stopped here, because Stop It and Start Here was chosen in another window. Its files and its run are saved.",
-    shown,
-  );
+  const text = `The cluster in ${shown} was stopped here, because Stop It and Start Here was chosen in another window. Its files and its run are saved.`;
   await lab.stopStarted();
   await lastRun.settled();
   channel.info(text);
@@ -47,23 +42,12 @@ function folderInUseText(folder: string, used: FolderInUse): string {
   switch (holder) {
     case "canBeAsked":
       return host === null
-        ? l10n.t(
-            "Another window is running the cluster in {0}, perhaps a browser tab that was closed or has crashed. You lose nothing if you stop it and start it here.",
-            folder,
-          )
-        : l10n.t("The cluster in {0} is running on another computer or in a container.", folder);
+        ? `Another window is running the cluster in ${folder}, perhaps a browser tab that was closed or has crashed. You lose nothing if you stop it and start it here.`
+        : `The cluster in ${folder} is running on another computer or in a container.`;
     case "didNotStop":
-      return l10n.t(
-        "The window that runs the cluster in {0} was asked to stop it, but has not done so. Stop it there. If that window is gone, end process {1}; the nodes' files are safe.",
-        folder,
-        processId,
-      );
+      return `The window that runs the cluster in ${folder} was asked to stop it, but has not done so. Stop it there. If that window is gone, end process ${processId}; the nodes' files are safe.`;
     case "cannotBeAsked":
-      return l10n.t(
-        "An older version of Raft Lab is running the cluster in {0}, and cannot be asked to stop. Stop it in its window. If that window is gone, end process {1}; the nodes' files are safe.",
-        folder,
-        processId,
-      );
+      return `An older version of Raft Lab is running the cluster in ${folder}, and cannot be asked to stop. Stop it in its window. If that window is gone, end process ${processId}; the nodes' files are safe.`;
     default:
       return unreachable(holder);
   }
@@ -71,14 +55,7 @@ function folderInUseText(folder: string, used: FolderInUse): string {
 
 function stopItThereText(folder: string, { processId, host }: FolderInUse): string {
   if (host !== null) {
-    return l10n.t(
-      "The cluster in {0} is running on another computer or in a container. Stop it there. If that computer was switched off, try again in a minute.",
-      folder,
-    );
+    return `The cluster in ${folder} is running on another computer or in a container. Stop it there. If that computer was switched off, try again in a minute.`;
   }
-  return l10n.t(
-    "Another window is running the cluster in {0} (process {1}). Stop it there.",
-    folder,
-    processId,
-  );
+  return `Another window is running the cluster in ${folder} (process ${processId}). Stop it there.`;
 }

@@ -1,4 +1,4 @@
-import { l10n, type LogOutputChannel } from "vscode";
+import type { LogOutputChannel } from "vscode";
 import type { FolderProblem } from "../../../sources/live/index.ts";
 import type { FileIsHeld } from "../../../platform/node/index.ts";
 import type { StartArgument } from "../ui/arguments.ts";
@@ -23,15 +23,10 @@ export function refuseFiles(
   const what = first === undefined ? "" : problemText(first);
   const text =
     problems.length > 1
-      ? l10n.t(
-          "The files in {0} cannot be used. {1} (And {2} more.)",
-          shown,
-          what,
-          problems.length - 1,
-        )
-      : l10n.t("The files in {0} cannot be used. {1}", shown, what);
+      ? `The files in ${shown} cannot be used. ${what} (And ${problems.length - 1} more.)`
+      : `The files in ${shown} cannot be used. ${what}`;
   const anew: NotificationButton = {
-    label: l10n.t("Start Over"),
+    label: "Start Over",
     command: "raftLab.startCluster",
     argument: { startAnew: true },
   };
@@ -40,7 +35,7 @@ export function refuseFiles(
 }
 
 export function refuseFolder({ shown }: ClusterFolder, { reason }: FolderProblem): Refused {
-  const text = l10n.t("The folder {0} cannot be used: {1}.", shown, reason);
+  const text = `The folder ${shown} cannot be used: ${reason}.`;
   return refuse(text, folderSettingButton());
 }
 
@@ -65,21 +60,16 @@ function folderSettingButton(): NotificationButton {
 }
 
 export function openSettingButton(argument: string): NotificationButton {
-  return { label: l10n.t("Open Settings"), command: "workbench.action.openSettings", argument };
+  return { label: "Open Settings", command: "workbench.action.openSettings", argument };
 }
 
 function problemText({ file, line, reason }: FolderProblem): string {
-  return line === null
-    ? l10n.t("{0}: {1}", file, reason)
-    : l10n.t("{0}, line {1}: {2}", file, line, reason);
+  return line === null ? `${file}: ${reason}` : `${file}, line ${line}: ${reason}`;
 }
 
 /** No file was moved: see `archiveCluster`. */
 export function refuseLockedFile(error: FileIsHeld, channel: LogOutputChannel): Refused {
   channel.error(error);
-  const text = l10n.t(
-    "Another program has {0} open, so it cannot be replaced. Close that program, then try again.",
-    error.file,
-  );
+  const text = `Another program has ${error.file} open, so it cannot be replaced. Close that program, then try again.`;
   return refuse(text, showOutputButton());
 }

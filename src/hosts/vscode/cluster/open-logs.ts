@@ -1,4 +1,4 @@
-import { l10n, Uri } from "vscode";
+import { Uri } from "vscode";
 import {
   acceptAnyNode,
   nodePickItems,
@@ -44,10 +44,10 @@ export async function openLogs(
   // This is read first, so that a double click does not close what it has opened.
   const visible = fileStack.openLogPaths;
   const folder = given ?? labFolder(context);
-  if (folder === undefined) return refuse(l10n.t("No cluster is running. Start one first."));
+  if (folder === undefined) return refuse("No cluster is running. Start one first.");
   await lab.latestStarted?.files?.settled();
   const logs = await logsIn(folder, lab.latestStarted);
-  if (logs.length === 0) return refuse(l10n.t("{0} has no replicated logs.", folder));
+  if (logs.length === 0) return refuse(`${folder} has no replicated logs.`);
 
   const shown = logs.filter(({ path }) => visible.includes(path));
   const maxShown = all ? logs.length : Math.min(logs.length, defaultStackSize);
@@ -67,7 +67,7 @@ export async function openLogs(
     await fileStack.close();
     if (fileStack.logPaths.length > 0) {
       showDoneStatus(
-        l10n.t("Logs stay open if they are unsaved, or if you have opened, moved or pinned them."),
+        "Logs stay open if they are unsaved, or if you have opened, moved or pinned them.",
       );
     }
     return undefined;
@@ -78,16 +78,10 @@ export async function openLogs(
   // A program that asks for all logs relies on having them in sight together with the panel.
   await fileStack.showLogs(locations, panel, !all);
   if (fileStack.openLogPaths.length > fileStack.logPaths.length) {
-    showDoneStatus(
-      l10n.t("{0} logs are open as tabs, because they do not fit side by side.", chosen.length),
-    );
+    showDoneStatus(`${chosen.length} logs are open as tabs, because they do not fit side by side.`);
   } else if (hasMore && !isOpen) {
     showDoneStatus(
-      l10n.t(
-        "{0} of {1} logs are open. Press Log Files again to choose others.",
-        chosen.length,
-        logs.length,
-      ),
+      `${chosen.length} of ${logs.length} logs are open. Press Log Files again to choose others.`,
     );
   }
   return { file: first.path };
@@ -115,8 +109,8 @@ function labFolder({ lab, extension }: WindowContext): string | undefined {
 }
 
 function askForLogs(items: readonly LogItem[], shown: readonly LogItem[]) {
-  const placeholder = l10n.t("Which logs? Choose none to close them");
-  return pickSome({ title: l10n.t("Log Files"), placeholder, items }, shown);
+  const placeholder = "Which logs? Choose none to close them";
+  return pickSome({ title: "Log Files", placeholder, items }, shown);
 }
 
 /** If the folder names its members, their order counts, and nodes that have left are left out. */

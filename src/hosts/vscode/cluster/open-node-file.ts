@@ -1,4 +1,4 @@
-import { commands, l10n, languages, Uri, workspace } from "vscode";
+import { commands, languages, Uri, workspace } from "vscode";
 import {
   acceptAnyNode,
   entryArgument,
@@ -33,21 +33,20 @@ export async function openNodeFile(
   context: CallContext<WindowContext>,
 ): Promise<Opened | Refused | undefined> {
   const { cluster, files } = running;
-  if (files === null)
-    return hostFor(running, context).refuse(l10n.t("A simulated cluster has no files."));
+  if (files === null) return hostFor(running, context).refuse("A simulated cluster has no files.");
   const resolved = resolveSelectionArgument(raw, context);
   if (which === "log" && nodeArgument(resolved) === null) return await openLogsOfLab(raw, context);
   const node = await resolveOrPickNode(resolved, running, context.host, {
-    title: l10n.t("Open Node Output as a File"),
+    title: "Open Node Output as a File",
     among: acceptAnyNode,
-    none: l10n.t("The cluster has no nodes."),
+    none: "The cluster has no nodes.",
   });
   if (typeof node !== "string") return node;
   // Afterwards, the files hold everything that has happened so far.
   await files.settled();
   // The files of a node that has left the cluster are still there.
   if (cluster.known.every(({ id }) => id !== node)) {
-    return refuse(l10n.t("The cluster has no node {0}.", node));
+    return refuse(`The cluster has no node ${node}.`);
   }
   const file = files.filesOf(node)[which];
   const index = which === "log" ? entryArgument(raw) : null;
@@ -85,14 +84,14 @@ export async function openStoredFile(
   const chosen =
     nodeRef === null
       ? await pickOne({
-          title: l10n.t("Open Node Output as a File"),
-          placeholder: l10n.t("Which node?"),
+          title: "Open Node Output as a File",
+          placeholder: "Which node?",
           items,
           active: items[0],
         })
       : items.find(({ member }) => matchesMember(nodeRef, member));
   if (chosen === undefined) {
-    return nodeRef === null ? undefined : refuse(l10n.t("The cluster has no node {0}.", nodeRef));
+    return nodeRef === null ? undefined : refuse(`The cluster has no node ${nodeRef}.`);
   }
   const { files } = chosen;
   const index = which === "log" ? entryArgument(raw) : null;
@@ -110,7 +109,7 @@ export async function openLinkedFile(
   const name = uri.path.slice(uri.path.lastIndexOf("/") + 1);
   const kind = fileKindOfName(name);
   const isFile = uri.scheme === "file" || uri.scheme === "vscode-vfs";
-  if (!isFile || kind === null) return refuse(l10n.t("{0} is not the file of a node.", given));
+  if (!isFile || kind === null) return refuse(`${given} is not the file of a node.`);
   const folder = preferView && kind === "nodeOutput" ? shownOutputFolder(context) : undefined;
   if (folder !== undefined && Uri.joinPath(Uri.file(folder), name).fsPath === uri.fsPath) {
     await commands.executeCommand("raftLab.followAccounts");

@@ -1,4 +1,4 @@
-import { l10n, Uri, workspace, type ExtensionContext } from "vscode";
+import { Uri, workspace, type ExtensionContext } from "vscode";
 import type { RunningCluster } from "../../../commands/index.ts";
 import { errorText, pathExists } from "../../../platform/node/index.ts";
 import { commandText } from "../../../views/wording/sentences/index.ts";
@@ -47,15 +47,8 @@ function notifyEnded([first, ...others]: readonly string[]): void {
   if (first === undefined) return;
   const text =
     others.length === 0
-      ? l10n.t(
-          "{0} is not sent again. It was waiting for a leader when the cluster stopped.",
-          first,
-        )
-      : l10n.t(
-          "{0} and {1} more are not sent again. They were waiting for a leader when the cluster stopped.",
-          first,
-          others.length,
-        );
+      ? `${first} is not sent again. It was waiting for a leader when the cluster stopped.`
+      : `${first} and ${others.length} more are not sent again. They were waiting for a leader when the cluster stopped.`;
   // VS Code cuts a notification after one line, unless it has a button.
-  notify("warning", text, [{ label: l10n.t("Submit Entry"), command: "raftLab.submitEntry" }]);
+  notify("warning", text, [{ label: "Submit Entry", command: "raftLab.submitEntry" }]);
 }

@@ -1,4 +1,3 @@
-import { l10n } from "vscode";
 import { pickSize } from "../../../commands/index.ts";
 import {
   hasStoppableHolder,
@@ -9,7 +8,6 @@ import {
 import type { StartArgument } from "../ui/arguments.ts";
 import { pickOne } from "../ui/ask.ts";
 import type { WindowContext } from "../window/window-context.ts";
-import { t } from "../ui/translate.ts";
 import type { ClusterFolder } from "../ui/settings.ts";
 import { continueOrResetChoices, requiresFreshStart } from "../ui/size-choices.ts";
 import { hasSeveralRoots } from "../ui/workspace-on-disk.ts";
@@ -37,9 +35,7 @@ export async function resolveStartChoice(
   if (size !== null)
     return { size, startAnew: startAnew || requiresFreshStart(contents, size), folder };
   // Of several workspace folders, none gets files without a question that names it.
-  const title = hasSeveralRoots()
-    ? l10n.t("Start Raft Cluster in {0}", folder.shown)
-    : l10n.t("Start Raft Cluster");
+  const title = hasSeveralRoots() ? `Start Raft Cluster in ${folder.shown}` : "Start Raft Cluster";
   const isHeld = contents.kind === "cluster" && (await hasStoppableHolder(folder.path));
   const down =
     contents.kind === "cluster"
@@ -50,8 +46,8 @@ export async function resolveStartChoice(
     : continueOrResetChoices(contents, folder.shown, { elsewhere, isHeld, down });
   if (first.length > 0) {
     const placeholder = isHeld
-      ? l10n.t("Another window, or a tab that was closed, is still running this cluster")
-      : l10n.t("Continue, or start over?");
+      ? "Another window, or a tab that was closed, is still running this cluster"
+      : "Continue, or start over?";
     const choice = await pickOne({ title, placeholder, items: first, active: first[0] });
     if (choice === undefined) return undefined;
     if (choice.size !== null) {
@@ -66,19 +62,16 @@ export async function resolveStartChoice(
     return { size: sizeIfNew, startAnew: false, folder };
   }
   const preferred = sizeIfNew ?? extension.globalState.get<unknown>(lastSizeKey) ?? 3;
-  const question = hasFiles
-    ? startOverQuestion(folder)
-    : { title, placeholder: l10n.t("How many nodes?") };
-  const choice = await pickSize({ ...question, preferred }, { pickOne, t });
+  const question = hasFiles ? startOverQuestion(folder) : { title, placeholder: "How many nodes?" };
+  const choice = await pickSize({ ...question, preferred }, { pickOne });
   return choice && { size: choice.size, startAnew: hasFiles, folder };
 }
 
 /** The warning is in the title, because a placeholder is faint, and goes with the first key. */
 export function startOverQuestion({ shown }: ClusterFolder) {
   return {
-    title: l10n.t(
+    title:
       "Start Over: this cluster's ticks in Your Lab are cleared. Answers and any saved report stay.",
-    ),
-    placeholder: l10n.t("How many nodes? The old files move to {0}", `${shown}/earlier/`),
+    placeholder: `How many nodes? The old files move to ${shown}/earlier/`,
   };
 }

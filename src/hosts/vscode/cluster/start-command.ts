@@ -1,4 +1,4 @@
-import { commands, l10n, workspace } from "vscode";
+import { commands, workspace } from "vscode";
 import {
   clusterSizes,
   formatNodeCount,
@@ -49,7 +49,6 @@ import {
 } from "../ui/notifications.ts";
 import type { WindowContext } from "../window/window-context.ts";
 import { withProgress, withProgressIfLong } from "../ui/progress.ts";
-import { t } from "../ui/translate.ts";
 import { readSettings, type ClusterFolder } from "../ui/settings.ts";
 import { refuseUntrusted, startAfterTrust } from "../ui/trust.ts";
 import { joinWithAnd } from "../../../views/wording/index.ts";
@@ -72,7 +71,7 @@ export async function startCluster(
   const tuning = { preset, extensions, quickElections, snapshotAfter };
   if (replaced !== undefined)
     return await startOver(replaced, { folder: defaultFolder, tuning }, context);
-  const progressTitle = l10n.t("Reading the folder {0}", defaultFolder.shown);
+  const progressTitle = `Reading the folder ${defaultFolder.shown}`;
   let contents: FolderContents;
   let elsewhere: readonly FoundCluster[] = [];
   try {
@@ -90,7 +89,7 @@ export async function startCluster(
 
   const choice = await resolveStartChoice(argument, contents, elsewhere, defaultFolder, context);
   if (choice === undefined) return undefined;
-  if (!clusterSizes.includes(choice.size)) return refuse(l10n.t("A cluster has 1 to 9 nodes."));
+  if (!clusterSizes.includes(choice.size)) return refuse("A cluster has 1 to 9 nodes.");
   await context.extension.globalState.update(lastSizeKey, choice.size);
   return await startAndShow({ ...choice, tuning, wasAsked: argument.size === null }, context);
 }
@@ -109,10 +108,10 @@ function showStarted({ size, startAnew }: StartArgument, context: WindowContext)
   const isOneDown = [...running.watch.view.nodes.values()].some(
     ({ life }) => life.kind !== "running",
   );
-  const text = l10n.t("Your cluster is already running.");
+  const text = "Your cluster is already running.";
   notify("information", text, [
     ...(isOneDown ? [restartAllButton()] : []),
-    { label: l10n.t("Start Over…"), command: "raftLab.startCluster", argument: { isAgain: true } },
+    { label: "Start Over…", command: "raftLab.startCluster", argument: { isAgain: true } },
   ]);
   return { refused: text };
 }
@@ -130,7 +129,7 @@ async function startOver(
       : { path, shown: workspace.asRelativePath(path) };
   const choice = await pickSize(
     { ...startOverQuestion(folder), preferred: old.cluster.members.length },
-    { pickOne, t },
+    { pickOne },
   );
   if (choice === undefined) return undefined;
   if (builtInCluster(context) === old) await context.lab.stopStarted();
@@ -188,7 +187,7 @@ async function startAndShow(
 
 function restartAllButton(): NotificationButton {
   return {
-    label: l10n.t("Restart All Crashed Nodes"),
+    label: "Restart All Crashed Nodes",
     command: "raftLab.restartNode",
     argument: { all: true },
   };
@@ -198,12 +197,12 @@ function notifyStillDown(names: readonly string[]): void {
   const [name] = names;
   if (name === undefined) return;
   if (names.length > 1) {
-    const text = l10n.t("{0} are still down, as you left them.", joinWithAnd(names, t));
+    const text = `${joinWithAnd(names)} are still down, as you left them.`;
     return notify("information", text, [restartAllButton()]);
   }
-  const label = l10n.t("Restart {0}", name);
+  const label = `Restart ${name}`;
   const restart: NotificationButton = { label, command: "raftLab.restartNode", argument: name };
-  notify("information", l10n.t("{0} is still down, as you left it.", name), [restart]);
+  notify("information", `${name} is still down, as you left it.`, [restart]);
 }
 
 /** Stop It and Start Here. No command runs this, so it reports its own failures. */
@@ -223,21 +222,20 @@ async function start(
   folder: ClusterFolder,
   options: Omit<OpenOptions, "listener" | "signal">,
 ): Promise<RunningCluster | FolderInUse | Refused | undefined> {
-  const title = l10n.t("Starting {0} in {1}", formatNodeCount(options.size, t), folder.shown);
+  const title = `Starting ${formatNodeCount(options.size)} in ${folder.shown}`;
   let signal: AbortSignal | undefined;
   try {
     return await withProgress(title, async (cancelling, reportProgress) => {
       // Another cluster may have been started while the user was asked.
       if (lab.started.kind !== "idle") return refuseBusy({ host, lab });
       signal = cancelling;
-      if (options.stopsHolder === true)
-        reportProgress(l10n.t("waiting for the other window to stop"));
+      if (options.stopsHolder === true) reportProgress("waiting for the other window to stop");
       const progress = (share: number): void => reportProgress(progressText(share));
       return await lab.start({
         signal,
         open: async (closing) => {
           const source = await openLiveSource({ ...options, progress, signal: closing });
-          return runningCluster(source, source.control, t);
+          return runningCluster(source, source.control);
         },
       });
     });
@@ -259,24 +257,20 @@ async function start(
 
 function progressText(share: number): string {
   return share < 1
-    ? l10n.t("{0} % of the stored entries read", Math.round(100 * share))
-    : l10n.t("checking the other files against these entries");
+    ? `${Math.round(100 * share)} % of the stored entries read`
+    : "checking the other files against these entries";
 }
 
 /** A program takes the refusal as final, so only the start of a user goes on later. */
 function refuseInRestrictedMode(argument: StartArgument): Refused {
   if (argument.size !== null) {
     return refuseUntrusted(
-      l10n.t(
-        "Starting a cluster writes files here and opens sockets on this computer. Trust this workspace first.",
-      ),
+      "Starting a cluster writes files here and opens sockets on this computer. Trust this workspace first.",
     );
   }
   return startAfterTrust(
-    l10n.t(
-      "A cluster writes files and opens sockets. It starts when you trust this workspace. A simulation needs no trust.",
-    ),
+    "A cluster writes files and opens sockets. It starts when you trust this workspace. A simulation needs no trust.",
     () => commands.executeCommand("raftLab.startCluster", argument),
-    { label: l10n.t("Start Simulation"), command: "raftLab.startSimulation" },
+    { label: "Start Simulation", command: "raftLab.startSimulation" },
   );
 }

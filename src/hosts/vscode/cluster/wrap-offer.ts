@@ -1,4 +1,4 @@
-import { commands, Disposable, l10n, workspace, type Memento, type TextEditor } from "vscode";
+import { commands, Disposable, workspace, type Memento, type TextEditor } from "vscode";
 import { notifyWithButtons } from "../ui/notifications.ts";
 import { columnWidthOf } from "./editor-layout.ts";
 import type { fileStack } from "./file-stack.ts";
@@ -29,12 +29,10 @@ export function offerRoomForLogs(stack: Stack, state: Memento): Disposable {
     isDone = true;
     const answer = await notifyWithButtons(
       "information",
-      l10n.t(
-        "The entries wrap. If Chat or another view is open on the right, closing it makes room.",
-      ),
+      "The entries wrap. If Chat or another view is open on the right, closing it makes room.",
       [
-        { label: l10n.t("Close Secondary Side Bar"), closes: true },
-        { label: l10n.t("Keep It"), closes: false },
+        { label: "Close Secondary Side Bar", closes: true },
+        { label: "Keep It", closes: false },
       ],
     );
     if (answer?.closes === true)

@@ -8,7 +8,6 @@ import {
 } from "vscode";
 import { nodeSummary, type Lab } from "../../../commands/index.ts";
 import type { Highlights, LineInterval } from "../../../sources/node-files/index.ts";
-import { t } from "../ui/translate.ts";
 import { tabsSettled } from "../ui/tabs.ts";
 import { Throttle } from "../ui/throttle.ts";
 import { logOwner } from "../window/log-owner.ts";
@@ -194,7 +193,7 @@ export class Highlighter implements Disposable {
     if (node === undefined) return undefined;
     // Beside a simulation, a role would contradict the panel.
     const isBehind = this.#lab.running !== started.running;
-    return isBehind ? t("in your cluster") : nodeSummary(node, view, t).word;
+    return isBehind ? "in your cluster" : nodeSummary(node, view).word;
   }
 }
 

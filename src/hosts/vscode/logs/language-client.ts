@@ -1,4 +1,4 @@
-import { l10n, workspace } from "vscode";
+import { workspace } from "vscode";
 import type { Disposable, TextDocument } from "vscode";
 import type { CheckFolderResponse } from "../../../sources/node-files/index.ts";
 import type { LanguageServer, ServerOptions } from "./node/language-client-entry.ts";
@@ -127,13 +127,12 @@ export class LanguageClient implements Disposable {
     if (this.#isClosed) return;
     this.#server = undefined;
     this.#restartTimer = setTimeout(() => this.#startForOpenDocuments(), restartDelayMillis);
-    const text = l10n.t(
-      "The Raft Lab language server crashed five times in a row. Node files are not checked until it restarts in a minute.",
-    );
+    const text =
+      "The Raft Lab language server crashed five times in a row. Node files are not checked until it restarts in a minute.";
     this.#context.channel.warn(text);
     if (this.#hasReportedFailure) return;
     this.#hasReportedFailure = true;
-    const now = { label: l10n.t("Start Now"), command: "raftLab.restartLanguageServer" } as const;
+    const now = { label: "Start Now", command: "raftLab.restartLanguageServer" } as const;
     notify("warning", text, [now, showOutputButton()]);
   }
 }

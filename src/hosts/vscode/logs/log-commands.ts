@@ -1,4 +1,4 @@
-import { commands, FileType, l10n, Location, Uri, window, workspace } from "vscode";
+import { commands, FileType, Location, Uri, window, workspace } from "vscode";
 import type { LogReadStatistics } from "../../../sources/other-logs/index.ts";
 import { formatLimitedList, isArchive } from "../../../sources/file-text/index.ts";
 import type { LogsChecked, SameEntry } from "../ui/api.ts";
@@ -18,31 +18,22 @@ export async function checkLogs(
 ): Promise<LogsChecked | Refused | undefined> {
   const folder = await folderOf(raw);
   if (folder === undefined) return undefined;
-  if (folder.scheme !== "file") return refuse(l10n.t("Only a folder on disk can be checked."));
+  if (folder.scheme !== "file") return refuse("Only a folder on disk can be checked.");
   const name = workspace.asRelativePath(folder);
-  const title = l10n.t("Checking the node files in {0}", name);
+  const title = `Checking the node files in ${name}`;
   const checked = await withProgressIfLong(title, () => language.checkFolder(folder.toString()));
   const { files, errors, warnings, read, skipped = [], skipsOnlySupported = false } = checked;
-  const teach = { label: l10n.t("Describe My Log Format"), command: "raftLab.teachForm" } as const;
+  const teach = { label: "Describe My Log Format", command: "raftLab.teachForm" } as const;
   const readSummary = [
     ...(read === undefined ? [] : readSummarySentences(read)),
     ...formatSkippedFiles(skipped),
     ...(await archivesSentence(folder)),
   ];
   if (files === 0) {
-    const text = l10n.t(
-      "Nothing was checked: {0} has no node files, and no log with node output that Raft Lab understands.",
-      name,
-    );
+    const text = `Nothing was checked: ${name} has no node files, and no log with node output that Raft Lab understands.`;
     return refuse([text, ...readSummary].join(" "), ...(skipsOnlySupported ? [] : [teach]));
   }
-  const counts = l10n.t(
-    "Checked {0}. Files: {1}, errors: {2}, warnings: {3}.",
-    name,
-    files,
-    errors,
-    warnings,
-  );
+  const counts = `Checked ${name}. Files: ${files}, errors: ${errors}, warnings: ${warnings}.`;
   const hasProblems = errors + warnings > 0;
   if (hasProblems) await commands.executeCommand("workbench.actions.view.problems");
   const unknownFiles = skipsOnlySupported ? 0 : skipped.length;
@@ -64,10 +55,7 @@ async function archivesSentence(folder: Uri): Promise<readonly string[]> {
   );
   if (names.length === 0) return [];
   return [
-    l10n.t(
-      'Not checked, because they are archives: {0}. Unpack them, choose "Play These Logs" under "Raft Lab: More…", or run raft-lab check on them in a terminal.',
-      formatLimitedList(names, 4),
-    ),
+    `Not checked, because they are archives: ${formatLimitedList(names, 4)}. Unpack them, choose "Play These Logs" under "Raft Lab: More…", or run raft-lab check on them in a terminal.`,
   ];
 }
 
@@ -86,22 +74,13 @@ function readSummarySentences(read: LogReadStatistics): readonly string[] {
     logs > 0 &&
       !read.isGuessed &&
       (read.mayLackLeaders && leaderships > 0
-        ? l10n.t("Runs: {0}, nodes: {1}, leaderships: at least {2}.", runs, nodes, leaderships)
-        : l10n.t("Runs: {0}, nodes: {1}, leaderships: {2}.", runs, nodes, leaderships)),
+        ? `Runs: ${runs}, nodes: ${nodes}, leaderships: at least ${leaderships}.`
+        : `Runs: ${runs}, nodes: ${nodes}, leaderships: ${leaderships}.`),
     logs > 0 &&
-      l10n.t(
-        "Lines about Raft: {0}, understood: {1}, of these guessed: {2}.",
-        understood + missed,
-        understood,
-        guesses,
-      ),
-    logs > 0 && leaderships === 0 && l10n.t("No leader was found."),
+      `Lines about Raft: ${understood + missed}, understood: ${understood}, of these guessed: ${guesses}.`,
+    logs > 0 && leaderships === 0 && "No leader was found.",
     failedTests.count + complaints.count > 0 &&
-      l10n.t(
-        "Failed tests: {0}, complaints of the tester: {1}.",
-        failedTests.count,
-        complaints.count,
-      ),
+      `Failed tests: ${failedTests.count}, complaints of the tester: ${complaints.count}.`,
   ];
   return sentences.filter((sentence) => sentence !== false);
 }
@@ -109,7 +88,7 @@ function readSummarySentences(read: LogReadStatistics): readonly string[] {
 /** Takes the entry at the cursor, and shows the same entry in the log of the next node. */
 export async function goToSameEntry(language: LanguageClient): Promise<SameEntry | Refused> {
   const editor = window.activeTextEditor;
-  if (editor === undefined) return refuse(l10n.t("Open the log of a node first."));
+  if (editor === undefined) return refuse("Open the log of a node first.");
   await language.ensureStarted();
   const { document, selection } = editor;
   const found: unknown = await commands.executeCommand(
@@ -120,7 +99,7 @@ export async function goToSameEntry(language: LanguageClient): Promise<SameEntry
   const location = Array.isArray(found)
     ? found.find((each) => each instanceof Location)
     : undefined;
-  if (location === undefined) return refuse(l10n.t("No other node has this entry in its log."));
+  if (location === undefined) return refuse("No other node has this entry in its log.");
   const { uri, range } = location;
   await window.showTextDocument(uri, { selection: range });
   return { file: uri.fsPath, line: range.start.line + 1 };
@@ -136,13 +115,13 @@ export async function treatAsRaftLog(
     uri === null
       ? window.activeTextEditor?.document
       : await workspace.openTextDocument(Uri.parse(uri));
-  if (document === undefined) return refuse(l10n.t("Open the log of a node first."));
+  if (document === undefined) return refuse("Open the log of a node first.");
   await detection.treatAsLog(document);
 }
 
 /** The given folder, the folder of the given file, or a folder that the user chooses. */
 async function folderOf(raw: unknown): Promise<Uri | undefined> {
   const given = uriArgument(raw);
-  if (given === null) return await askForFolder(l10n.t("Check"));
+  if (given === null) return await askForFolder("Check");
   return await folderAt(Uri.parse(given));
 }

@@ -1,7 +1,6 @@
 import {
   ConfigurationTarget,
   EventEmitter,
-  l10n,
   languages,
   Uri,
   window,
@@ -166,12 +165,12 @@ export class LogDetection implements Disposable {
     this.#asked.add(key);
     const name = workspace.asRelativePath(document.uri);
     const answers = [
-      { means: "yes", label: l10n.t("Yes") },
-      { means: "always", label: l10n.t("Always") },
-      { means: "no", label: l10n.t("Not This File") },
-      { means: "never", label: l10n.t("Never") },
+      { means: "yes", label: "Yes" },
+      { means: "always", label: "Always" },
+      { means: "no", label: "Not This File" },
+      { means: "never", label: "Never" },
     ] as const;
-    const text = l10n.t("{0} looks like the log of a Raft node. Open it as one?", name);
+    const text = `${name} looks like the log of a Raft node. Open it as one?`;
     const chosen = (await notifyWithButtons("information", text, answers))?.means;
     if (chosen === "no") await this.#remember(document.uri, chosen);
     if (chosen === "yes") await this.#remember(folder, chosen);

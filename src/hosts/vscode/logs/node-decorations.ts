@@ -1,7 +1,6 @@
 import {
   EventEmitter,
   FileType,
-  l10n,
   Uri,
   window,
   workspace,
@@ -104,14 +103,14 @@ function badgeOf(name: string): Pick<FileDecoration, "badge"> {
 function tooltipOf(name: string, extension: string): string {
   switch (extension) {
     case "log":
-      return l10n.t("{0}'s replicated log", name);
+      return `${name}'s replicated log`;
     case "storage":
-      return l10n.t("{0}'s term and vote", name);
+      return `${name}'s term and vote`;
     case "state_machine":
-      return l10n.t("{0}'s state machine", name);
+      return `${name}'s state machine`;
     case "snapshot":
-      return l10n.t("{0}'s snapshot", name);
+      return `${name}'s snapshot`;
     default:
-      return l10n.t("{0}'s write-ahead log", name);
+      return `${name}'s write-ahead log`;
   }
 }

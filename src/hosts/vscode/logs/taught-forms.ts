@@ -1,4 +1,4 @@
-import { l10n, Uri, workspace } from "vscode";
+import { Uri, workspace } from "vscode";
 import {
   looksLikeRaftLog,
   unsupportedProgramOfLog,
@@ -18,7 +18,7 @@ export async function loadLineForms(uri: Uri): Promise<readonly LineForm[]> {
   if (lines !== null && problem !== undefined) {
     const name = workspace.asRelativePath(lines.path);
     const line = problem.range.start.line + 1;
-    notify("warning", l10n.t("{0}, line {1}: {2}", name, line, problem.message), []);
+    notify("warning", `${name}, line ${line}: ${problem.message}`, []);
   }
   return lines?.forms ?? [];
 }

@@ -1,7 +1,6 @@
 import {
   CodeLens,
   EventEmitter,
-  l10n,
   languages,
   Range,
   type Disposable,
@@ -41,8 +40,8 @@ export class UncheckedLogLens implements Disposable {
 
 function lensOf({ uri }: TextDocument): CodeLens {
   return new CodeLens(new Range(0, 0, 0, 0), {
-    title: l10n.t("Not checked yet. Check as a Raft Log"),
-    tooltip: l10n.t("Raft Lab has to guess what the lines of this log mean, so it asks first."),
+    title: "Not checked yet. Check as a Raft Log",
+    tooltip: "Raft Lab has to guess what the lines of this log mean, so it asks first.",
     command: "raftLab.treatAsRaftLog",
     arguments: [uri],
   });

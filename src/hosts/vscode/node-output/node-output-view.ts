@@ -1,6 +1,5 @@
 import {
   commands,
-  l10n,
   type Disposable,
   type ExtensionContext,
   type LogOutputChannel,
@@ -20,8 +19,7 @@ import {
 import type { Run } from "../../../run/index.ts";
 import { notify, refuse, showOutputButton } from "../ui/notifications.ts";
 import type { ClusterPanel } from "../window/panel.ts";
-import { onPageRequest, pageStrings, postToPage, showPage } from "../ui/show-page.ts";
-import { t } from "../ui/translate.ts";
+import { onPageRequest, postToPage, showPage } from "../ui/show-page.ts";
 import { noRunReason } from "../window/no-run-reason.ts";
 import { outputFileOfScript, shownOutputFolder } from "../window/output-files.ts";
 
@@ -63,13 +61,13 @@ export class NodeOutputView implements Disposable {
       shown: () => this.#shown(),
       closed: () => {
         const why = this.#isLogPlayed ? "playedLog" : noRunReason(this.#lab);
-        return { kind: "closed", why, strings: pageStrings() };
+        return { kind: "closed", why };
       },
       post: (update) => postToPage(this.#view, update),
       isVisible: () => view.visible,
       failed: (error) => {
         this.#channel.error(error instanceof Error ? error : String(error));
-        const text = l10n.t("The node output view stopped working. Close it and open it again.");
+        const text = "The node output view stopped working. Close it and open it again.";
         notify("error", text, [showOutputButton()]);
       },
       now: () => performance.now(),
@@ -85,7 +83,7 @@ export class NodeOutputView implements Disposable {
     );
     showPage(view.webview, this.#extension.extensionUri, {
       name: "node-output",
-      title: l10n.t("Node Output"),
+      title: "Node Output",
     });
   }
 
@@ -115,11 +113,10 @@ export class NodeOutputView implements Disposable {
           history: run.history,
           members: run.members,
           hasFiles: () => this.#folder !== undefined,
-          notice: () => runNotice(run, this.#lab, t)?.text,
+          notice: () => runNotice(run, this.#lab)?.text,
           hasOwnLines,
           showsEnds: about?.kind === "ownNodes",
           lacksPrints: about?.kind === "recording" && about.seed === undefined,
-          strings: pageStrings(),
         });
     }
     const look = this.#panel.session;
@@ -165,7 +162,7 @@ export class NodeOutputView implements Disposable {
     if (!latest.isOwnProgram) return commands.executeCommand("raftLab.openNodeAccount", { node });
     const name = latest.format.nameOf(node);
     const file = await outputFileOfScript(folder, name);
-    if (file === undefined) return refuse(l10n.t("No output file is named after {0}.", name));
+    if (file === undefined) return refuse(`No output file is named after ${name}.`);
     return commands.executeCommand("raftLab.openNodeAccount", { file: file.toString() });
   }
 }

@@ -1,4 +1,4 @@
-import { l10n, Uri, window, workspace } from "vscode";
+import { Uri, window, workspace } from "vscode";
 import {
   proposedFileName,
   refuseNothingToSave,
@@ -31,16 +31,16 @@ export async function exportPage(
   const { history, description } = run;
   const written = serializeWholeRun(history, runMetadataOf(run), session?.bookmarks.items);
   const events = history.events(history.start.seq, history.count);
-  const detail = exportPrivacyNotice({ ...description, events }, host.t);
-  const [question, yes] = [l10n.t("Export this run as a web page?"), l10n.t("Export")];
+  const detail = exportPrivacyNotice({ ...description, events });
+  const [question, yes] = ["Export this run as a web page?", "Export"];
   if (detail !== undefined && !(await host.confirmed({ question, detail, yes }))) return undefined;
 
   const given = fileArgument(raw);
   const uri = given === null ? await chosenFile(run) : parseUriOrPath(given);
   if (uri === undefined) return undefined;
-  if (uri.scheme !== "file") return refuse(l10n.t("A run can only be saved in a folder on disk."));
+  if (uri.scheme !== "file") return refuse("A run can only be saved in a folder on disk.");
   if (!isNamedAsPage(uri.path)) {
-    return refuse(l10n.t("The name of the file must end with {0}.", ".html"));
+    return refuse(`The name of the file must end with .html.`);
   }
   const file = workspace.asRelativePath(uri);
   const name = description.file?.name ?? fileNameOf(uri);
@@ -54,21 +54,21 @@ export async function exportPage(
     return { file: uri.fsPath, events: events.length };
   } catch (error) {
     if (!(error instanceof TooLargeForPage)) throw error;
-    return refuse(error.message, { label: l10n.t("Save Run…"), command: "raftLab.saveRun" });
+    return refuse(error.message, { label: "Save Run…", command: "raftLab.saveRun" });
   }
 }
 
 function writtenText(file: string, keptAs: string | null): string {
-  const text = l10n.t("{0} is written. It opens in any browser, with nothing to install.", file);
+  const text = `${file} is written. It opens in any browser, with nothing to install.`;
   if (keptAs === null) return text;
-  return `${text} ${l10n.t("The lab report is kept as {0}.", workspace.asRelativePath(keptAs))}`;
+  return `${text} The lab report is kept as ${workspace.asRelativePath(keptAs)}.`;
 }
 
 async function chosenFile(run: Run): Promise<Uri | undefined> {
   const folder = workspaceOnDisk();
   return await window.showSaveDialog({
-    title: l10n.t("Export as Web Page"),
-    filters: { [l10n.t("Web pages")]: ["html"] },
+    title: "Export as Web Page",
+    filters: { ["Web pages"]: ["html"] },
     // The run may come from a report, which must not be proposed as the file to replace.
     ...(folder && { defaultUri: Uri.joinPath(folder, `${proposedFileName(run)}-page.html`) }),
   });

@@ -1,4 +1,4 @@
-import { l10n, window, workspace, type Uri } from "vscode";
+import { window, workspace, type Uri } from "vscode";
 import {
   addToOpenRuns,
   findOpenRunByFile,
@@ -27,9 +27,9 @@ export async function openRunCommand(
   const given = fileArgument(raw);
   const uri = given === null ? await chosenFile() : parseUriOrPath(given);
   if (uri === undefined) return undefined;
-  if (uri.scheme !== "file") return refuse(l10n.t("Only a file on disk can be opened as a run."));
+  if (uri.scheme !== "file") return refuse("Only a file on disk can be opened as a run.");
   const name = fileNameOf(uri);
-  const missing = l10n.t("{0} does not exist.", workspace.asRelativePath(uri));
+  const missing = `${workspace.asRelativePath(uri)} does not exist.`;
   return await show(uri, { name, missing, id: uri.toString() }, context);
 }
 
@@ -43,8 +43,8 @@ export async function openLastRun(
   const { last, previous } = savedRunUris(extension);
   // If a cluster runs, the panel can show its run anyway, so the run before it is meant.
   const uri = lab.started.kind === "idle" ? last : previous;
-  const missing = l10n.t("There is no earlier run in this workspace.");
-  const newest = { label: l10n.t("Last run"), uri };
+  const missing = "There is no earlier run in this workspace.";
+  const newest = { label: "Last run", uri };
   const chosen = earlier.length === 0 ? newest : await chosenPart(newest, earlier);
   if (chosen === undefined) return undefined;
   // The id is not the path: when another cluster starts, the file gets another name.
@@ -59,7 +59,7 @@ async function chosenPart(
     () => [newest, ...earlier],
     () => earlier,
   );
-  const [title, placeholder] = [l10n.t("Open Last Run"), l10n.t("Which part do you want to see?")];
+  const [title, placeholder] = ["Open Last Run", "Which part do you want to see?"];
   return await pickOne({ title, placeholder, items, active: undefined });
 }
 
@@ -126,9 +126,9 @@ async function open(
 async function chosenFile(): Promise<Uri | undefined> {
   const defaultUri = workspaceOnDisk();
   const chosen = await window.showOpenDialog({
-    title: l10n.t("Open Run"),
-    openLabel: l10n.t("Open"),
-    filters: { [l10n.t("Raft runs and lab reports")]: [runFileExtension.slice(1), "html"] },
+    title: "Open Run",
+    openLabel: "Open",
+    filters: { ["Raft runs and lab reports"]: [runFileExtension.slice(1), "html"] },
     ...(defaultUri && { defaultUri }),
   });
   return chosen?.[0];

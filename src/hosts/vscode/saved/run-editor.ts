@@ -2,7 +2,6 @@ import {
   CodeLens,
   commands,
   Disposable,
-  l10n,
   languages,
   Range,
   window,
@@ -30,7 +29,7 @@ function registerLink(): Disposable {
       provideCodeLenses: ({ uri }: TextDocument) => [
         new CodeLens(new Range(0, 0, 0, 0), {
           command: openRun,
-          title: l10n.t("Show This Run on the Cluster Panel"),
+          title: "Show This Run on the Cluster Panel",
           arguments: [uri],
         }),
       ],
@@ -49,7 +48,7 @@ function registerEditor(): Disposable {
       if (uri.scheme !== "file") {
         // This is an older version of a file, in a comparison. If this tab closed, the whole comparison
         // would close.
-        tab.webview.html = l10n.t("Only a file on disk can be opened as a run.");
+        tab.webview.html = "Only a file on disk can be opened as a run.";
         return;
       }
       void handOver(uri, tab);

@@ -1,4 +1,4 @@
-import { l10n, Uri, window, workspace } from "vscode";
+import { Uri, window, workspace } from "vscode";
 import {
   proposedFileName,
   refuseNothingToSave,
@@ -27,11 +27,11 @@ export async function saveRunCommand(
   const given = fileArgument(raw);
   const uri = given === null ? await chosenFile(run) : parseUriOrPath(given);
   if (uri === undefined) return undefined;
-  if (uri.scheme !== "file") return refuse(l10n.t("A run can only be saved in a folder on disk."));
+  if (uri.scheme !== "file") return refuse("A run can only be saved in a folder on disk.");
   // VS Code recognises a run by the ending of its name. This check also protects other files from being
   // replaced by mistake.
   if (!uri.path.endsWith(runFileExtension)) {
-    return refuse(l10n.t("The name of the file must end with {0}.", runFileExtension));
+    return refuse(`The name of the file must end with ${runFileExtension}.`);
   }
   const name = workspace.asRelativePath(uri);
   const { history } = run;
@@ -42,8 +42,8 @@ export async function saveRunCommand(
     return true;
   });
   if (isSaved === undefined) return undefined;
-  const open = { label: l10n.t("Open"), command: "raftLab.openRun", argument: uri } as const;
-  notify("information", l10n.t("The run is saved in {0}.", name), [open]);
+  const open = { label: "Open", command: "raftLab.openRun", argument: uri } as const;
+  notify("information", `The run is saved in ${name}.`, [open]);
   return { file: uri.fsPath, events };
 }
 
@@ -51,8 +51,8 @@ async function chosenFile(run: Run): Promise<Uri | undefined> {
   const folder = workspaceOnDisk();
   const file = `${proposedFileName(run)}${runFileExtension}`;
   return await window.showSaveDialog({
-    title: l10n.t("Save Run"),
-    filters: { [l10n.t("Raft runs")]: [runFileExtension.slice(1)] },
+    title: "Save Run",
+    filters: { ["Raft runs"]: [runFileExtension.slice(1)] },
     ...(folder && { defaultUri: Uri.joinPath(folder, file) }),
   });
 }

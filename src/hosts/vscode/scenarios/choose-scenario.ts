@@ -1,4 +1,4 @@
-import { FileType, l10n, Uri, window, workspace } from "vscode";
+import { FileType, Uri, window, workspace } from "vscode";
 import { textOfUserFile } from "../../../cluster/index.ts";
 import { pickScenario, scenarioHeadings, type OfferedScenario } from "../../../commands/index.ts";
 import type { WindowContext } from "../window/window-context.ts";
@@ -62,7 +62,7 @@ async function headingsIn(uri: Uri): Promise<Partial<Listed>> {
 }
 
 async function openFile(): Promise<Uri | undefined> {
-  const filters = { [l10n.t("Scenarios")]: ["raft"] };
-  const chosen = await window.showOpenDialog({ filters, openLabel: l10n.t("Play") });
+  const filters = { ["Scenarios"]: ["raft"] };
+  const chosen = await window.showOpenDialog({ filters, openLabel: "Play" });
   return chosen?.[0];
 }

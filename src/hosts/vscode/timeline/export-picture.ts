@@ -1,4 +1,4 @@
-import { commands, l10n, Uri, window, workspace } from "vscode";
+import { commands, Uri, window, workspace } from "vscode";
 import {
   argumentFields,
   askPictureFormat,
@@ -28,7 +28,7 @@ export async function exportPicture(
 ): Promise<PictureExported | Refused | undefined> {
   const { session } = panel;
   if (session === undefined) {
-    return refuse(l10n.t("There is nothing to draw. Start a cluster or play a lesson first."));
+    return refuse("There is nothing to draw. Start a cluster or play a lesson first.");
   }
   const given = fileArgument(raw);
   const { picture } = argumentFields(raw);
@@ -37,12 +37,12 @@ export async function exportPicture(
   if (kind === undefined) return undefined;
   // Take the moment now: the run may go on while the user chooses a file.
   const span = kind === "time" ? await spanOf(panel) : undefined;
-  const request = pictureRequest(kind, session, span, host);
+  const request = pictureRequest(kind, session, span);
   const uri = given === null ? await chosenFile(kind, host) : parseUriOrPath(given);
   if (uri === undefined) return undefined;
   const format = formatOf(uri);
   if (format === undefined) {
-    return refuse(l10n.t("The file name must end in .svg or .png."));
+    return refuse("The file name must end in .svg or .png.");
   }
   const drawn: DrawnPicture = await runInThread(threadFor("drawing", extension), request, {
     signal: new AbortController().signal,
@@ -50,9 +50,7 @@ export async function exportPicture(
   const bytes = format === "svg" ? Buffer.from(drawn.svg) : await pngOf(drawn, panel);
   if (bytes === undefined) {
     return refuse(
-      l10n.t(
-        "The cluster panel could not draw the picture. Keep the panel visible and try again, or save it as SVG.",
-      ),
+      "The cluster panel could not draw the picture. Keep the panel visible and try again, or save it as SVG.",
     );
   }
   await workspace.fs.writeFile(uri, bytes);
@@ -65,7 +63,7 @@ async function chosenFile(kind: PictureKind, host: Host): Promise<Uri | undefine
   if (format === undefined) return undefined;
   const folder = workspace.workspaceFolders?.[0]?.uri;
   const uri = await window.showSaveDialog({
-    title: l10n.t("Export Picture"),
+    title: "Export Picture",
     filters: { [format.toUpperCase()]: [format] },
     ...(folder && { defaultUri: Uri.joinPath(folder, pictureFileName(kind, format)) }),
   });
@@ -98,8 +96,8 @@ async function pngOf({ svg }: DrawnPicture, panel: ClusterPanel): Promise<Buffer
 }
 
 async function offerToOpen(uri: Uri): Promise<void> {
-  const text = l10n.t("The picture was saved as {0}.", workspace.asRelativePath(uri));
-  const chosen = await notifyWithButtons("information", text, [{ label: l10n.t("Open") }]);
+  const text = `The picture was saved as ${workspace.asRelativePath(uri)}.`;
+  const chosen = await notifyWithButtons("information", text, [{ label: "Open" }]);
   // An SVG would open as text otherwise.
   const editor = "imagePreview.previewEditor";
   if (chosen !== undefined) await commands.executeCommand("vscode.openWith", uri, editor);

@@ -4,12 +4,10 @@ import { askText, askToConfirm, pickOne, pickOrType, pickSome } from "./ask.ts";
 import type { CommandId } from "./command-table.ts";
 import { notify, refuse, showDoneStatus } from "./notifications.ts";
 import { withProgress, withProgressIfLong } from "./progress.ts";
-import { t } from "./translate.ts";
 
 /** VS Code, as the commands in `src/commands` see it. */
 export function vscodeHost(extension: ExtensionContext, output: LogOutputChannel): Host {
   return {
-    t,
     pickOne,
     pickSome,
     pickOrType,

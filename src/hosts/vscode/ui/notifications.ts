@@ -1,4 +1,4 @@
-import { commands, l10n, window, type LogOutputChannel, type MessageOptions } from "vscode";
+import { commands, window, type LogOutputChannel, type MessageOptions } from "vscode";
 import { calledBy, type Refused } from "../../../commands/index.ts";
 import type { CommandId } from "./command-table.ts";
 import { escapeUiText } from "./plain-text.ts";
@@ -45,7 +45,7 @@ export function reportCommandFailure(
 ): Refused {
   channel.error(error instanceof Error ? error : String(error));
   const reason = error instanceof Error ? error.message : String(error);
-  const text = l10n.t("Raft Lab could not do this: {0}", reason);
+  const text = `Raft Lab could not do this: ${reason}`;
   notify("error", text, [showOutputButton()]);
   return { refused: text };
 }
@@ -94,7 +94,7 @@ export function showStatusWhile(text: string, work: Promise<unknown>): void {
 }
 
 export function showOutputButton(): NotificationButton {
-  return { label: l10n.t("Show Output"), command: "raftLab.showOutput" };
+  return { label: "Show Output", command: "raftLab.showOutput" };
 }
 
 function show(

@@ -1,4 +1,4 @@
-import { l10n, Uri, workspace, type ExtensionContext } from "vscode";
+import { Uri, workspace, type ExtensionContext } from "vscode";
 import { isTiming } from "../../../commands/index.ts";
 import type { Extensions } from "../../../raft/index.ts";
 import type { PresetName } from "../../../cluster/index.ts";
@@ -38,24 +38,22 @@ export function readSettings(context: ExtensionContext): LabSettings {
 
   const timing: unknown = settings.get("timing");
   if (!isTiming(timing)) {
-    const text = l10n.t("The setting raftLab.timing must be watch, raftos or paper.");
+    const text = "The setting raftLab.timing must be watch, raftos or paper.";
     return { kind: "bad", setting: "raftLab.timing", text };
   }
   const preVote: unknown = settings.get("preVote");
   if (typeof preVote !== "boolean") {
-    const text = l10n.t("The setting raftLab.preVote must be true or false.");
+    const text = "The setting raftLab.preVote must be true or false.";
     return { kind: "bad", setting: "raftLab.preVote", text };
   }
   const quickElections: unknown = settings.get("quickElections");
   if (typeof quickElections !== "boolean") {
-    const text = l10n.t("The setting raftLab.quickElections must be true or false.");
+    const text = "The setting raftLab.quickElections must be true or false.";
     return { kind: "bad", setting: "raftLab.quickElections", text };
   }
   const entries: unknown = settings.get("snapshotAfterEntries");
   if (!isEntryCount(entries)) {
-    const text = l10n.t(
-      "The setting raftLab.snapshotAfterEntries must be a whole number; 0 means never.",
-    );
+    const text = "The setting raftLab.snapshotAfterEntries must be a whole number; 0 means never.";
     return { kind: "bad", setting: "raftLab.snapshotAfterEntries", text };
   }
   // Either one alone causes problems: see `Extensions`.
@@ -74,7 +72,7 @@ export function readSettings(context: ExtensionContext): LabSettings {
   const folder: unknown = settings.get("folder");
   const path = typeof folder === "string" ? parseFolderSetting(root.fsPath, folder) : undefined;
   if (path === undefined) {
-    const text = l10n.t("The setting raftLab.folder must name a folder inside the workspace.");
+    const text = "The setting raftLab.folder must name a folder inside the workspace.";
     return { kind: "bad", setting: "raftLab.folder", text };
   }
   const { fsPath } = Uri.joinPath(root, ...path);

@@ -1,5 +1,4 @@
-import { env, l10n, Uri, type LogOutputChannel, type Webview } from "vscode";
-import type { Translations } from "../../../views/wording/index.ts";
+import { env, Uri, type LogOutputChannel, type Webview } from "vscode";
 import { reportCommandFailure } from "./notifications.ts";
 import { pageFocus } from "./page-focus.ts";
 import { panelHtml } from "./panel-html.ts";
@@ -70,11 +69,6 @@ export async function postToPage(
   } catch {
     // The page was closed meanwhile.
   }
-}
-
-/** The translations of all texts. A page looks up those that it needs. */
-export function pageStrings(): Translations {
-  return { ...l10n.bundle };
 }
 
 /** The icon in the tab of a panel. */

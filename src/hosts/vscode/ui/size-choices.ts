@@ -1,6 +1,4 @@
-import { l10n } from "vscode";
 import { formatNodeCount } from "../../../commands/index.ts";
-import { t } from "./translate.ts";
 import { unreachable } from "../../../raft/index.ts";
 import type { FolderContents, FoundCluster } from "../../../sources/live/index.ts";
 
@@ -37,14 +35,12 @@ export function continueOrResetChoices(
     : elsewhere.map((found) => ({ ...continueChoice(found.size, found.name), elsewhere: found }));
   if (present.length === 0) return [];
   const description = hasFiles
-    ? l10n.t("moves the current files to {0}", `${folder}/earlier/`)
-    : l10n.t("a new cluster in {0}", folder);
-  const detail = l10n.t(
-    "This cluster's ticks in Your Lab are cleared. Answers and any saved report stay.",
-  );
+    ? `moves the current files to ${folder}/earlier/`
+    : `a new cluster in ${folder}`;
+  const detail = "This cluster's ticks in Your Lab are cleared. Answers and any saved report stay.";
   return [
     ...present.flatMap((each) => withCrashedNodes(each, down)),
-    { label: l10n.t("Start Over…"), description, detail, size: null },
+    { label: "Start Over…", description, detail, size: null },
   ];
 }
 
@@ -80,8 +76,8 @@ function existingFilesChoices(
       return [isHeld ? takeOverChoice(contents.size) : continueChoice(contents.size, folder)];
     case "raftosFiles": {
       const { size } = contents;
-      const label = l10n.t("Import {0}", formatNodeCount(size, t));
-      const description = l10n.t("the raftos files in {0}", folder);
+      const label = `Import ${formatNodeCount(size)}`;
+      const description = `the raftos files in ${folder}`;
       return [{ label, description, size }];
     }
     default:
@@ -95,19 +91,19 @@ function withCrashedNodes(
 ): readonly ContinueOrResetChoice[] {
   if (down.length === 0) return [choice];
   const names = down.join(", ");
-  const all = { label: l10n.t("Start Every Node"), description: l10n.t("restarts {0}", names) };
+  const all = { label: "Start Every Node", description: `restarts ${names}` };
   return [
-    { ...choice, description: l10n.t("{0}; still down: {1}", choice.description, names) },
+    { ...choice, description: `${choice.description}; still down: ${names}` },
     { ...choice, ...all, startsAll: true },
   ];
 }
 
 function takeOverChoice(size: number): ContinueOrResetChoice {
-  const description = l10n.t("continue with {0}; nothing is lost", formatNodeCount(size, t));
-  return { label: l10n.t("Stop It and Start Here"), description, size };
+  const description = `continue with ${formatNodeCount(size)}; nothing is lost`;
+  return { label: "Stop It and Start Here", description, size };
 }
 
 function continueChoice(size: number, folder: string): ContinueOrResetChoice {
-  const label = l10n.t("Continue with {0}", formatNodeCount(size, t));
-  return { label, description: l10n.t("the cluster in {0}", folder), size };
+  const label = `Continue with ${formatNodeCount(size)}`;
+  return { label, description: `the cluster in ${folder}`, size };
 }

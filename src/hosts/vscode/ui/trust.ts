@@ -1,4 +1,4 @@
-import { commands, l10n, window, workspace, type Disposable } from "vscode";
+import { commands, window, workspace, type Disposable } from "vscode";
 import { notifyWithButtons, type NotificationButton, type Refused } from "./notifications.ts";
 import { allTabs, tabsSettled } from "./tabs.ts";
 
@@ -30,10 +30,7 @@ export function refuseUntrusted(text: string): Refused {
 }
 
 async function askForTrust(text: string): Promise<void> {
-  const manage: NotificationButton = {
-    label: l10n.t("Manage Workspace Trust"),
-    command: manageCommand,
-  };
+  const manage: NotificationButton = { label: "Manage Workspace Trust", command: manageCommand };
   if ((await notifyWithButtons("warning", text, [manage])) === manage) await openTrustPage();
 }
 

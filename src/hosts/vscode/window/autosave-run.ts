@@ -1,4 +1,4 @@
-import { l10n, Uri, workspace, type ExtensionContext, type LogOutputChannel } from "vscode";
+import { Uri, workspace, type ExtensionContext, type LogOutputChannel } from "vscode";
 import type { RunningCluster } from "../../../commands/index.ts";
 import {
   ClusterHistoryStorage,
@@ -89,10 +89,7 @@ export function autosaveClusterHistory(
 }
 
 function unsavedText(error: unknown): string {
-  return l10n.t(
-    "This run is no longer being saved, but the cluster keeps running. {0}",
-    errorText(error),
-  );
+  return `This run is no longer being saved, but the cluster keeps running. ${errorText(error)}`;
 }
 
 export interface SavedRunUris {

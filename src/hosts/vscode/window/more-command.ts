@@ -1,4 +1,4 @@
-import { commands, debug, l10n, window } from "vscode";
+import { commands, debug, window } from "vscode";
 import {
   calledBy,
   clauseHolds,
@@ -42,8 +42,8 @@ export async function showMore(
     debugType: debug.activeDebugSession?.type,
   });
   const chosen = await pickOne({
-    title: l10n.t("More Commands of Raft Lab"),
-    placeholder: l10n.t("Type to search the commands that you can use now"),
+    title: "More Commands of Raft Lab",
+    placeholder: "Type to search the commands that you can use now",
     items,
     active: undefined,
   });
@@ -69,7 +69,7 @@ export function moreItems(
       }));
     if (group === "cluster" && holds("raftLab.running && !raftLab.ownNodes && !raftLab.simulation"))
       items.push({
-        label: l10n.t("Start Over…"),
+        label: "Start Over…",
         command: "raftLab.startCluster",
         argument: { isAgain: true },
       });
@@ -80,13 +80,13 @@ export function moreItems(
 /** In the order of the list: first the groups that appear only while the user works with them. */
 function groupHeadings(): Readonly<Record<string, string>> {
   return {
-    shown: l10n.t("On the panel"),
-    cluster: l10n.t("Cluster"),
-    go: l10n.t("Your Go lab"),
-    learn: l10n.t("Learn and teach"),
-    run: l10n.t("Runs"),
-    logs: l10n.t("Logs"),
-    ownNodes: l10n.t("Your own nodes"),
-    help: l10n.t("Troubleshooting"),
+    shown: "On the panel",
+    cluster: "Cluster",
+    go: "Your Go lab",
+    learn: "Learn and teach",
+    run: "Runs",
+    logs: "Logs",
+    ownNodes: "Your own nodes",
+    help: "Troubleshooting",
   };
 }

@@ -1,4 +1,3 @@
-import { l10n } from "vscode";
 import type { Member } from "../../../cluster/index.ts";
 import { nodeSummary } from "../../../commands/index.ts";
 import { lastIndex } from "../../../raft/index.ts";
@@ -9,7 +8,6 @@ import {
   type FormatContext,
 } from "../../../views/wording/sentences/index.ts";
 import { escapeMarkdown } from "../../../views/wording/index.ts";
-import { t } from "../ui/translate.ts";
 import type { NodeState } from "../ui/manifest.ts";
 
 /** The row of a node in the tree. It is plain data, so that rows are easy to compare and to test. */
@@ -32,7 +30,7 @@ export interface NodeRow {
 export function nodeRow(member: Member, view: ClusterView, format: FormatContext): NodeRow {
   const node = view.nodes.get(member.id);
   const state = node?.life.kind ?? "crashed";
-  const { word, icon, colour, facts } = nodeSummary(node, view, t);
+  const { word, icon, colour, facts } = nodeSummary(node, view);
   return {
     label: member.name,
     description: [word, ...facts].join(" · "),
@@ -46,7 +44,7 @@ export function nodeRow(member: Member, view: ClusterView, format: FormatContext
 
 /** The row of a node whose cluster has been stopped. */
 export function stoppedRow({ name }: Member): NodeRow {
-  const word = l10n.t("stopped");
+  const word = "stopped";
   return {
     label: name,
     description: word,
@@ -68,8 +66,8 @@ export function changedNodes(
 
 /** Tells whether the cluster is paused, or its speed. No row tells this, because it is true of all nodes. */
 export function clusterSpeedText(view: ClusterView): string {
-  if (view.paused) return l10n.t("paused");
-  return view.speed === 1 ? "" : l10n.t("Speed: {0} ×", view.speed);
+  if (view.paused) return "paused";
+  return view.speed === 1 ? "" : `Speed: ${view.speed} ×`;
 }
 
 function isSameRow(one: NodeRow | undefined, other: NodeRow | undefined): boolean {
@@ -86,23 +84,23 @@ function tooltipOf(
   const nameOf = (id: string) => escapeMarkdown(format.nameOf(id), "rendered");
   const lines = [`**${escapeMarkdown(name, "rendered")}** · ${word}`, ""];
   const line = (title: string, value: string | number) => lines.push(`- ${title}: ${value}`);
-  if (address !== "") line(l10n.t("Address"), address);
+  if (address !== "") line("Address", address);
   if (node === undefined) return lines.join("\n");
 
-  const nobody = l10n.t("nobody");
+  const nobody = "nobody";
   line("currentTerm", node.currentTerm);
   line("votedFor", node.votedFor === null ? nobody : nameOf(node.votedFor));
-  line(l10n.t("Known leader"), node.leaderId === null ? nobody : nameOf(node.leaderId));
-  line(l10n.t("Last log index"), lastIndex(node.log));
+  line("Known leader", node.leaderId === null ? nobody : nameOf(node.leaderId));
+  line("Last log index", lastIndex(node.log));
   line("commitIndex", node.commitIndex);
   const { voters } = node.configuration;
   if (voters.length > 0) {
-    line(l10n.t("Configuration"), configurationText(node.configuration, { ...format, nameOf }));
+    line("Configuration", configurationText(node.configuration, { ...format, nameOf }));
   }
   line("lastApplied", node.lastApplied);
   // The text of a failure comes from a file or the system. It must not be read as Markdown.
   if (node.life.kind === "failed") {
-    lines.push("", escapeMarkdown(failureText(node.life.failure, format), "rendered"));
+    lines.push("", escapeMarkdown(failureText(node.life.failure), "rendered"));
   }
   return lines.join("\n");
 }

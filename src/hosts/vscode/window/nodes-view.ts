@@ -1,7 +1,6 @@
 import {
   commands,
   EventEmitter,
-  l10n,
   MarkdownString,
   ThemeColor,
   ThemeIcon,
@@ -54,7 +53,7 @@ export class NodesView implements TreeDataProvider<Member>, Disposable {
     this.#view.onDidChangeVisibility(() => this.#throttle.schedule());
     lab.onDidChange(() => {
       const isStarting = lab.running === undefined && lab.state.kind === "starting";
-      const message = isStarting ? l10n.t("Starting…") : "";
+      const message = isStarting ? "Starting…" : "";
       // VS Code sends even an unchanged text to the window.
       if (this.#view.message !== message) this.#view.message = message;
       this.#describe(lab.running);
@@ -94,7 +93,7 @@ export class NodesView implements TreeDataProvider<Member>, Disposable {
       iconPath: new ThemeIcon(row.icon, new ThemeColor(row.colour)),
       contextValue: row.state,
       accessibilityInformation: { label: row.accessibleLabel },
-      command: { command: open, title: l10n.t("Open Node Output as a File"), arguments: [member] },
+      command: { command: open, title: "Open Node Output as a File", arguments: [member] },
     });
   }
 
@@ -144,7 +143,7 @@ export class NodesView implements TreeDataProvider<Member>, Disposable {
   /** Names a branch and a pause beside the title. Above the rows, that would push nodes out of sight. */
   #describe(running: RunningCluster | undefined): void {
     const parts = running && [
-      runNotice(running.run, this.#lab, running.format.t)?.name,
+      runNotice(running.run, this.#lab)?.name,
       clusterSpeedText(running.watch.view),
     ];
     const description = parts?.filter(Boolean).join(" · ") ?? "";
@@ -153,7 +152,7 @@ export class NodesView implements TreeDataProvider<Member>, Disposable {
 
   #showFindings(): void {
     const count = this.#lab.running?.history.findings.length ?? 0;
-    const tooltip = l10n.t("Findings: {0}", count);
+    const tooltip = `Findings: ${count}`;
     this.#view.badge = count === 0 ? undefined : { value: count, tooltip };
   }
 

@@ -1,4 +1,4 @@
-import { l10n, LogLevel, type LogOutputChannel } from "vscode";
+import { LogLevel, type LogOutputChannel } from "vscode";
 import { writeFinding, type Lab, type RunningCluster } from "../../../commands/index.ts";
 import { unreachable, type NodeId } from "../../../raft/index.ts";
 import {
@@ -27,7 +27,7 @@ type Output = Pick<LogOutputChannel, "logLevel" | "trace" | "debug" | "info" | "
 /** Names the files that a removed node has left in the folder. Nothing else tells the user about them. */
 function filesText(node: NodeId, { files, format }: RunningCluster): string {
   const names = files?.fileNamesOf(node) ?? [];
-  return l10n.t("{0}'s files stay in the folder: {1}", format.nameOf(node), names.join(", "));
+  return `${format.nameOf(node)}'s files stay in the folder: ${names.join(", ")}`;
 }
 
 function write(channel: Output, level: EventLevel, text: string): void {

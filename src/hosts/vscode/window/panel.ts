@@ -1,6 +1,5 @@
 import {
   EventEmitter,
-  l10n,
   ViewColumn,
   window,
   workspace,
@@ -20,7 +19,7 @@ import { hasLastRun, isLastRunOfOwnProgram } from "./last-run.ts";
 import { panelView } from "../ui/manifest.ts";
 import { PageLoad } from "./page-load.ts";
 import { focusIn } from "../ui/page-focus.ts";
-import { pageStrings, panelIcon, postToPage, showPage } from "../ui/show-page.ts";
+import { panelIcon, postToPage, showPage } from "../ui/show-page.ts";
 import { noRunReason } from "./no-run-reason.ts";
 import type { WorkspaceContexts } from "./workspace-contexts.ts";
 
@@ -155,10 +154,6 @@ export class ClusterPanel extends Panel implements Disposable {
     void this.#extension.globalState.update(detailsKey, isOn);
   }
 
-  protected strings(): Readonly<Record<string, string>> {
-    return pageStrings();
-  }
-
   protected opensWithCluster(): boolean {
     const chosen: unknown = workspace.getConfiguration("raftLab").get("panel.openWithCluster");
     return chosen !== false;
@@ -183,5 +178,5 @@ export class ClusterPanel extends Panel implements Disposable {
 }
 
 function titleOfPanel(): string {
-  return l10n.t("Raft Cluster");
+  return "Raft Cluster";
 }

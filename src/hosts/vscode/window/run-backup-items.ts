@@ -1,4 +1,4 @@
-import { env, l10n, Uri } from "vscode";
+import { env, Uri } from "vscode";
 import type { PickItem } from "../../../commands/index.ts";
 import { listRunBackups } from "../../../sources/saved/index.ts";
 import { savedRunUris } from "./autosave-run.ts";
@@ -17,8 +17,8 @@ export async function runBackupItems({
   // A broken folder must not prevent a report on another run. The storage warns when it cannot use the folder.
   const copies = await listRunBackups(savedRunUris(extension).folder.fsPath).catch(() => []);
   return copies.map(({ path, until }) => ({
-    label: l10n.t("Work until {0}", dayAndTimeText(until)),
-    detail: l10n.t("An earlier part of a long run"),
+    label: `Work until ${dayAndTimeText(until)}`,
+    detail: "An earlier part of a long run",
     uri: Uri.file(path),
   }));
 }

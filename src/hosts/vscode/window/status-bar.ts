@@ -49,7 +49,7 @@ export class StatusBar implements Disposable {
         return transitionalStatus(state.kind);
       case "running": {
         const { run, watch, format } = state.running;
-        const notice = runNotice(run, this.#lab, format.t);
+        const notice = runNotice(run, this.#lab);
         return statusBarContent({ view: watch.view, leader: leaderIn(watch.view), format, notice });
       }
       default:

@@ -1,4 +1,3 @@
-import { l10n } from "vscode";
 import type { RunNotice } from "../../../commands/index.ts";
 import { isStaleLeaderIn } from "../../../run/history/index.ts";
 import { unreachable } from "../../../raft/index.ts";
@@ -35,9 +34,9 @@ export function statusBarContent({
   const leader = stale.some((node) => node === newest) ? undefined : newest;
   const parts =
     leader === undefined
-      ? [l10n.t("no leader"), ...termOf(running)]
-      : [format.nameOf(leader.id), l10n.t("term {0}", leader.currentTerm)];
-  parts.push(...staleNames.map((name) => l10n.t("{0} is stale", name)));
+      ? ["no leader", ...termOf(running)]
+      : [format.nameOf(leader.id), `term ${leader.currentTerm}`];
+  parts.push(...staleNames.map((name) => `${name} is stale`));
   const icon = view.paused
     ? "debug-pause"
     : leader === undefined
@@ -46,15 +45,15 @@ export function statusBarContent({
   const sentences = [
     ...(notice === undefined ? [] : [notice.name]),
     leader === undefined
-      ? l10n.t("Raft: no leader")
-      : l10n.t("Raft: {0} is the leader in term {1}", format.nameOf(leader.id), leader.currentTerm),
-    ...staleNames.map((name) => l10n.t("{0} is a stale leader: it can commit nothing", name)),
-    l10n.t("{0} of {1} nodes are running", running.length, view.nodes.size),
-    ...(view.paused ? [l10n.t("the cluster is paused")] : []),
-    ...(view.speed === 1 ? [] : [l10n.t("the speed is {0}", view.speed)]),
+      ? "Raft: no leader"
+      : `Raft: ${format.nameOf(leader.id)} is the leader in term ${leader.currentTerm}`,
+    ...staleNames.map((name) => `${name} is a stale leader: it can commit nothing`),
+    `${running.length} of ${view.nodes.size} nodes are running`,
+    ...(view.paused ? ["the cluster is paused"] : []),
+    ...(view.speed === 1 ? [] : [`the speed is ${view.speed}`]),
   ];
   const state = parts.join(" · ");
-  const text = notice === undefined ? state : l10n.t("{0}: {1}", notice.name, state);
+  const text = notice === undefined ? state : `${notice.name}: ${state}`;
   return {
     text: `$(${icon}) ${escapeUiText(text)}`,
     tooltip: sentences.join("\n"),
@@ -71,9 +70,9 @@ export function transitionalStatus(kind: "starting" | "stopping"): StatusBarCont
 function transitionText(kind: "starting" | "stopping"): string {
   switch (kind) {
     case "starting":
-      return l10n.t("Raft: starting");
+      return "Raft: starting";
     case "stopping":
-      return l10n.t("Raft: stopping");
+      return "Raft: stopping";
     default:
       return unreachable(kind);
   }
@@ -82,5 +81,5 @@ function transitionText(kind: "starting" | "stopping"): string {
 /** The newest term that a running node knows. */
 function termOf(running: readonly NodeView[]): readonly string[] {
   if (running.length === 0) return [];
-  return [l10n.t("term {0}", Math.max(...running.map(({ currentTerm }) => currentTerm)))];
+  return [`term ${Math.max(...running.map(({ currentTerm }) => currentTerm))}`];
 }

@@ -17,32 +17,27 @@ export class LandingPage {
     this.#context = context;
     const button = (label: string, press: () => unknown, look = "") =>
       html`<button class="button ${look}" @click=${() => press()}>${label}</button>`;
-    render(html`<h1>${host.t("How servers agree, even when some fail")}</h1>`, shell.door.head);
+    render(html`<h1>How servers agree, even when some fail</h1>`, shell.door.head);
     render(
       [
-        button(host.t("Take the tour · 7 min"), () => host.execute("raftLab.startTour"), "primary"),
-        button(host.t("Play with a cluster"), () => startDefaultSimulation(context)),
-        button(host.t("Solve a puzzle"), () => host.execute("raftLab.practise")),
+        button("Take the tour · 7 min", () => host.execute("raftLab.startTour"), "primary"),
+        button("Play with a cluster", () => startDefaultSimulation(context)),
+        button("Solve a puzzle", () => host.execute("raftLab.practise")),
       ],
       shell.door.ways,
     );
-    shell.add({
-      area: "menu",
-      label: host.t("Front Page"),
-      icon: "home",
-      press: () => this.open(),
-    });
+    shell.add({ area: "menu", label: "Front Page", icon: "home", press: () => this.open() });
     panel.onDidChange(() => this.#closeIfLeft());
     shell.onDidChange(() => this.#closeIfLeft());
   }
 
   async open(): Promise<void> {
-    const { host, lab, panel, shell } = this.#context;
+    const { lab, panel, shell } = this.#context;
     await startSeededSimulation(landingCluster, this.#context);
     const shown = lab.runs.of(panel.run);
     if (shown === undefined) return;
     this.#shown = shown;
-    const picture = () => landingPicture(shown.run, host.t);
+    const picture = () => landingPicture(shown.run);
     panel.setGuide(shown.run, { picture, visit: () => false, leaveRun: () => false });
     shell.showLandingPage(true);
   }

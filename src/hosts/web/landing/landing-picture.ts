@@ -3,17 +3,16 @@ import type { Run } from "../../../run/index.ts";
 import { leaderIn, type ClusterView } from "../../../trace/index.ts";
 import type { BeatPicture, ScenePicture } from "../../../views/panel/index.ts";
 import { sceneMessages, sceneMessageText } from "../../../views/presenter/index.ts";
-import type { Translate } from "../../../views/wording/index.ts";
 import { createNameLookup } from "../../../views/wording/sentences/index.ts";
 
 /** The page draws a little behind the cluster, so it still needs the messages of this time. */
 const behindMillis = 500;
 
 /** The simple picture of a running cluster, and one sentence that says what the visitor can do. */
-export function landingPicture(
-  { history, members }: Pick<Run, "history" | "members">,
-  t: Translate,
-): BeatPicture {
+export function landingPicture({
+  history,
+  members,
+}: Pick<Run, "history" | "members">): BeatPicture {
   const { view, count: seq, end } = history;
   const leader = leaderIn(view);
   const parts: ScenePicture["parts"] =
@@ -21,7 +20,7 @@ export function landingPicture(
   const messages = sceneMessages(
     history,
     { seq, time: Infinity, since: end - behindMillis },
-    ({ message }) => sceneMessageText(message, parts, t),
+    ({ message }) => sceneMessageText(message, parts),
   );
   const isFirstLeader = leader?.currentTerm === 1 && downIn(view) === 0;
   const invited = isFirstLeader ? ({ kind: "node", id: leader.id } as const) : null;
@@ -30,7 +29,7 @@ export function landingPicture(
     at: 0,
     count: 1,
     isThere: true,
-    text: landingText(view, leader && createNameLookup(members)(leader.id), t),
+    text: landingText(view, leader && createNameLookup(members)(leader.id)),
     paragraphs: [],
     section: "",
     focus: null,
@@ -42,19 +41,19 @@ export function landingPicture(
   };
 }
 
-function landingText(view: ClusterView, leader: string | undefined, t: Translate): string {
+function landingText(view: ClusterView, leader: string | undefined): string {
   const [size, down] = [view.nodes.size, downIn(view)];
   if (size - down < majorityOf(size)) {
-    return t("Without a majority, Raft decides nothing. Click a crashed node to restart it.");
+    return "Without a majority, Raft decides nothing. Click a crashed node to restart it.";
   }
   if (leader === undefined) {
     return down === 0
-      ? t("This is Raft, running in your browser. The nodes elect a leader.")
-      : t("The leader is gone. When a timer runs out, the others elect a new one.");
+      ? "This is Raft, running in your browser. The nodes elect a leader."
+      : "The leader is gone. When a timer runs out, the others elect a new one.";
   }
   return down === 0
-    ? t("This is Raft, running in your browser. Click the leader to crash it.")
-    : t("{0} leads: two of three nodes are enough. Click the crashed node to restart it.", leader);
+    ? "This is Raft, running in your browser. Click the leader to crash it."
+    : `${leader} leads: two of three nodes are enough. Click the crashed node to restart it.`;
 }
 
 function downIn({ nodes }: ClusterView): number {

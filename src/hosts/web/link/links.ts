@@ -22,7 +22,7 @@ export interface DeepLinkDependencies extends Pick<
 
 /** Shows what the address holds, keeps the address current, and offers to copy it. */
 export function installDeepLinks(context: WebContext, features: DeepLinkDependencies): void {
-  const { host, panel, shell } = context;
+  const { panel, shell } = context;
   let packed: Run | undefined;
   const address = new PageAddress(
     {
@@ -55,13 +55,13 @@ export function installDeepLinks(context: WebContext, features: DeepLinkDependen
   });
   shell.add({
     area: "actions",
-    label: host.t("Copy Link"),
+    label: "Copy Link",
     icon: "link",
     press: () => copyLink(address, { slide: false }, context),
   });
   shell.add({
     area: "menu",
-    label: host.t("Copy Link for a Slide"),
+    label: "Copy Link for a Slide",
     icon: "link",
     press: () => copyLink(address, { slide: true }, context),
     isOffered: () => shell.front === "panel",
@@ -77,18 +77,16 @@ async function copyLink(
   if (typeof link === "string") {
     host.refuse(
       link === "tooLarge"
-        ? host.t("This run is too large for a link. Save the run, and send that file.")
-        : host.t("A link cannot include the contents of your own file. Send that file instead."),
+        ? "This run is too large for a link. Save the run, and send that file."
+        : "A link cannot include the contents of your own file. Send that file instead.",
     );
     return;
   }
   const whole = addressWith(serializeLink({ ...link, ...flags }));
   if (!(await host.copied(whole))) {
     await host.askText({
-      title: host.t("Copy Link"),
-      prompt: host.t(
-        "The browser does not let this page use the clipboard. Copy the link from here.",
-      ),
+      title: "Copy Link",
+      prompt: "The browser does not let this page use the clipboard. Copy the link from here.",
       placeholder: "",
       value: whole,
       validate: () => ({ isAcceptable: true, message: undefined }),
@@ -98,10 +96,8 @@ async function copyLink(
   }
   host.showDoneStatus(
     location.protocol === "file:"
-      ? host.t(
-          "Link copied. It points to a file on this computer. To share it, publish the page on a website.",
-        )
-      : host.t("Link copied."),
+      ? "Link copied. It points to a file on this computer. To share it, publish the page on a website."
+      : "Link copied.",
   );
 }
 

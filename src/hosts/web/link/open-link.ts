@@ -9,7 +9,6 @@ import {
 } from "../../../commands/index.ts";
 import { rules } from "../../../raft/index.ts";
 import type { Run } from "../../../run/index.ts";
-import type { Translate } from "../../../views/wording/index.ts";
 import { fingerprint } from "./fingerprint.ts";
 import { createLinkToStart, type LinkContext } from "./create-link.ts";
 import {
@@ -48,9 +47,8 @@ export async function openLink(
   if (select !== undefined) session.select(select);
   const isSame = check === fingerprint(link, run.history.moment(session.seq));
   if (how === "made" && check !== undefined && !isSame) {
-    const text = host.t(
-      "This is not the picture that the link was made from. The link was changed or cut, or it comes from another version of this page.",
-    );
+    const text =
+      "This is not the picture that the link was made from. The link was changed or cut, or it comes from another version of this page.";
     host.notify("warning", text, []);
   }
   panel.refresh();
@@ -58,51 +56,51 @@ export async function openLink(
   return true;
 }
 
-export function linkProblemText(problem: LinkProblem, t: Translate): string {
+export function linkProblemText(problem: LinkProblem): string {
   switch (problem) {
     case "damaged":
-      return t("This link is damaged, so Raft Lab cannot open it. Ask for the link again.");
+      return "This link is damaged, so Raft Lab cannot open it. Ask for the link again.";
     case "cut":
-      return t("The end of this link is missing. Copy the whole link into the address bar.");
+      return "The end of this link is missing. Copy the whole link into the address bar.";
     case "newer":
-      return t("This link comes from a newer Raft Lab. Open it in a newer version of this page.");
+      return "This link comes from a newer Raft Lab. Open it in a newer version of this page.";
     case "tooLarge":
-      return t("The run in this link is too large to open.");
+      return "The run in this link is too large to open.";
     default:
-      return wrongValueText(problem, allowedValues(t)[problem], t);
+      return wrongValueText(problem, allowedValues()[problem]);
   }
 }
 
-function wrongValueText(key: keyof Link, allowed: string, t: Translate): string {
-  return t("In this link, “{0}” must be {1}.", key, allowed);
+function wrongValueText(key: keyof Link, allowed: string): string {
+  return `In this link, “${key}” must be ${allowed}.`;
 }
 
-function rangeText(min: number, max: number, t: Translate): string {
-  return t("a whole number from {0} to {1}", min, max);
+function rangeText(min: number, max: number): string {
+  return `a whole number from ${min} to ${max}`;
 }
 
-function allowedValues(t: Translate): Readonly<Record<keyof Link, string>> {
-  const flag = t("0 or 1");
+function allowedValues(): Readonly<Record<keyof Link, string>> {
+  const flag = "0 or 1";
   const ruleIds = rules.map(({ id }) => id).join(", ");
   return {
-    lesson: t("the name of a lesson, such as {0}", "split-vote"),
-    tour: t("the number of a stop"),
-    beat: t("the number of a beat"),
-    puzzle: t("the name of a puzzle, such as {0}", "forgotten-vote"),
-    questions: t("a kind of question, such as {0}", "election"),
-    check: t("the letters and digits that Copy Link wrote"),
-    branch: t("the number of an event in a run that can be continued"),
-    seed: rangeText(0, maxSeed, t),
-    nodes: rangeText(Math.min(...clusterSizes), Math.max(...clusterSizes), t),
-    timing: t("one of these: {0}", timingNames.join(", ")),
+    lesson: `the name of a lesson, such as split-vote`,
+    tour: "the number of a stop",
+    beat: "the number of a beat",
+    puzzle: `the name of a puzzle, such as forgotten-vote`,
+    questions: `a kind of question, such as election`,
+    check: "the letters and digits that Copy Link wrote",
+    branch: "the number of an event in a run that can be continued",
+    seed: rangeText(0, maxSeed),
+    nodes: rangeText(Math.min(...clusterSizes), Math.max(...clusterSizes)),
+    timing: `one of these: ${timingNames.join(", ")}`,
     unsaved: flag,
     lossy: flag,
-    without: t("one or more of these, with commas between them: {0}", ruleIds),
-    do: t("a list of actions, such as {0}", "8000:crash:n1,9000:pause"),
-    select: t("a part of the picture, such as {0}", "node:n2"),
+    without: `one or more of these, with commas between them: ${ruleIds}`,
+    do: `a list of actions, such as 8000:crash:n1,9000:pause`,
+    select: `a part of the picture, such as node:n2`,
     slide: flag,
     play: flag,
-    at: t("“end” or the number of an event"),
+    at: "“end” or the number of an event",
   };
 }
 
@@ -112,7 +110,7 @@ type Shown = "made" | "kept" | "failed";
 async function showWatched({ lesson, tour, beat }: Link, context: LinkContext): Promise<Shown> {
   const { host, panel, guide } = context;
   const refuse = (key: keyof Link, count: number) =>
-    host.refuse(wrongValueText(key, rangeText(1, count, host.t), host.t));
+    host.refuse(wrongValueText(key, rangeText(1, count)));
   if (lesson !== undefined) {
     const before = panel.run;
     await host.playScenario(lesson);
@@ -132,7 +130,7 @@ async function showWatched({ lesson, tour, beat }: Link, context: LinkContext): 
     return "made";
   }
   if (await context.showPacked()) return "made";
-  host.refuse(host.t("This link is for a page that contains a run, and this page contains none."));
+  host.refuse("This link is for a page that contains a run, and this page contains none.");
   return "failed";
 }
 
@@ -142,7 +140,7 @@ async function showSimulation(
   { signal, runName }: OpenLinkOptions,
 ): Promise<Shown> {
   const { host, lab, panel } = context;
-  const name = runName ?? host.t("Simulation {0}", link.seed);
+  const name = runName ?? `Simulation ${link.seed}`;
   const replaces = lab.runs.all.find(
     (each) => each.name === name && beginsAs(each.run, link, context),
   );
@@ -155,22 +153,19 @@ async function showSimulation(
   const { do: actions = [], at } = link;
   const script = { actions, events: typeof at === "object" ? at.seq : 0 };
   const common = { start, script, limits: linkLimits, pauses: at !== undefined, replaces };
-  const problem = await host.withProgressIfLong(
-    host.t("Opening the link"),
-    async (own, reportProgress) => {
-      const either = AbortSignal.any([signal, own]);
-      const progress = (share: number) => reportProgress(`${Math.floor(100 * share)}%`);
-      try {
-        return await repeatSimulation({ ...common, signal: either, progress }, context);
-      } catch (error) {
-        if (either.aborted) return "cancelled";
-        throw error;
-      }
-    },
-  );
+  const problem = await host.withProgressIfLong("Opening the link", async (own, reportProgress) => {
+    const either = AbortSignal.any([signal, own]);
+    const progress = (share: number) => reportProgress(`${Math.floor(100 * share)}%`);
+    try {
+      return await repeatSimulation({ ...common, signal: either, progress }, context);
+    } catch (error) {
+      if (either.aborted) return "cancelled";
+      throw error;
+    }
+  });
   if (problem === undefined) return "made";
   if (problem !== "cancelled") {
-    host.refuse(linkProblemText(problem === "badStart" ? "branch" : problem, host.t));
+    host.refuse(linkProblemText(problem === "badStart" ? "branch" : problem));
   }
   return "failed";
 }

@@ -98,7 +98,7 @@ export class PageAddress {
     const { host } = this.#context;
     const isOpened = await this.#show(signal).catch((error: unknown) => {
       host.output.warn(String(error));
-      host.refuse(linkProblemText("damaged", host.t));
+      host.refuse(linkProblemText("damaged"));
       return false;
     });
     if (signal.aborted) return;
@@ -116,7 +116,7 @@ export class PageAddress {
     const link = text === "" ? {} : readLink(text);
     showAsSlide(typeof link !== "string" && link.slide === true);
     if (typeof link === "string") {
-      host.refuse(linkProblemText(link, host.t));
+      host.refuse(linkProblemText(link));
       return false;
     }
     if (!namesNoRun(link)) return await openLink(link, this.#context, { signal, runName });

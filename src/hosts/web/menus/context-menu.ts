@@ -1,5 +1,4 @@
 import { html, render } from "lit";
-import { inEnglish as t } from "../../../views/wording/sentences/index.ts";
 import type { MenuItem } from "./contributions.ts";
 
 /** The least distance between the menu and the edge of its page, in pixels. */
@@ -16,7 +15,7 @@ export function chooseInMenu(
 ): Promise<string | undefined> {
   const dialog = page.body.appendChild(page.createElement("dialog"));
   dialog.className = "menu context-menu";
-  dialog.ariaLabel = t("Actions");
+  dialog.ariaLabel = "Actions";
   // The end of the long press that has opened the menu may be a click too. A key's click has no `detail`.
   let isPressed = false;
   const choose = (command: string) => (event: MouseEvent) => {

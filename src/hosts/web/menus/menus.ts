@@ -19,11 +19,11 @@ export function installMenusAndKeys(context: WebContext): void {
   const { host, panel, shell } = context;
   shell.add({
     area: "menu",
-    label: host.t("Leave Out a Rule of Raft…"),
+    label: "Leave Out a Rule of Raft…",
     icon: "law",
     press: () => host.execute("raftLab.leaveOutRule"),
   });
-  const label = host.t("Menus and Keys");
+  const label = "Menus and Keys";
   const press = () => showDialog(label, () => keyTable(context));
   shell.add({ area: "menu", label, icon: "record-keys", press });
   listenForKeys(document, context);
@@ -83,7 +83,6 @@ function listenForKeys(page: Document, context: WebContext): void {
 }
 
 function keyTable(context: WebContext) {
-  const { t } = context.host;
   const rows = listKeybindings(offered(context)).map(({ title, keys }) => {
     return html`<div>
       <dt>${title}</dt>
@@ -92,7 +91,7 @@ function keyTable(context: WebContext) {
   });
   return html`<div class="key-list" tabindex="0" autofocus>
     <p>
-      ${t("Each node, link, message, entry and bookmark has a menu. Right-click it, hold a finger on it, or press Shift+F10.")}
+      ${"Each node, link, message, entry and bookmark has a menu. Right-click it, hold a finger on it, or press Shift+F10."}
     </p>
     <dl>${rows}</dl>
   </div>`;

@@ -22,7 +22,7 @@ export async function downloadPicture(raw: unknown, { host, panel }: WebContext)
   const lanes = kind === "time" ? await panel.ask({ kind: "requestLanes", ticket: 0 }) : null;
   const span = typeof lanes === "object" && lanes !== null ? lanes : undefined;
   // Take the moment now: the run may go on while the user chooses a format.
-  const request = pictureRequest(kind, session, span, host);
+  const request = pictureRequest(kind, session, span);
   const format = await askPictureFormat(host);
   if (format === undefined) return;
   const name = pictureFileName(kind, format);

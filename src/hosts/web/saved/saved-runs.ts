@@ -35,7 +35,7 @@ export function registerSavedRunCommands(context: WebContext): void {
     context,
   );
   const press = () => host.execute("raftLab.openRun");
-  shell.add({ area: "menu", label: host.t("Open Run…"), icon: "folder-opened", press });
+  shell.add({ area: "menu", label: "Open Run…", icon: "folder-opened", press });
   onDroppedFile(async (file) => {
     if (!(await mayHoldRun(runFileOf(file)))) return false;
     await openFile(file, context);
@@ -74,10 +74,10 @@ async function chooseRun(
   context: WebContext,
 ): Promise<void> {
   const { host } = context;
-  const items = runs.map((run) => ({ run, label: labelOf(run, runs, context) }));
-  const text = host.t("{0} has {1} saved runs.", report, runs.length);
+  const items = runs.map((run) => ({ run, label: labelOf(run, runs) }));
+  const text = `${report} has ${runs.length} saved runs.`;
   const chosen = await host.pickOne({
-    title: host.t("Open Run"),
+    title: "Open Run",
     placeholder: text,
     items: items.toSorted((one, other) =>
       one.label.localeCompare(other.label, "en", { numeric: true }),
@@ -85,22 +85,16 @@ async function chooseRun(
     active: items[0],
   });
   if (chosen === undefined) return;
-  const name = host.t("{0} of {1}", chosen.label, report);
+  const name = `${chosen.label} of ${report}`;
   await show(name, (options) => openPackedRun({ ...chosen.run, name }, options), context);
   const press = () => void chooseRun(report, runs, context);
-  showNotice("information", text, [{ label: host.t("Open Another One…"), press }]);
+  showNotice("information", text, [{ label: "Open Another One…", press }]);
 }
 
-function labelOf(
-  { name, partId }: EmbeddedRun,
-  runs: readonly EmbeddedRun[],
-  { host }: WebContext,
-): string {
+function labelOf({ name, partId }: EmbeddedRun, runs: readonly EmbeddedRun[]): string {
   if (partId === undefined) return name;
   const isWhole = runs.every((each) => each.partId?.run !== partId.run || each.partId.part === 1);
-  return isWhole
-    ? host.t("Run {0}", partId.run)
-    : host.t("Run {0}, part {1}", partId.run, partId.part);
+  return isWhole ? `Run ${partId.run}` : `Run ${partId.run}, part ${partId.part}`;
 }
 
 async function show(

@@ -46,7 +46,7 @@ export class WebScenarios {
     host.offer({ "raftLab.playScenario": play }, context);
     this.section = {
       area: "sections",
-      label: host.t("Lessons"),
+      label: "Lessons",
       icon: "play-circle",
       press: () => host.execute("raftLab.playScenario"),
       isCurrent: () => shell.front === "panel" && this.nameOf(context.panel.otherRun) !== undefined,
@@ -76,14 +76,13 @@ export class WebScenarios {
   async #playBundled(name: string): Result {
     const { host } = this.#context;
     const text = bundledTexts().get(name);
-    if (text === undefined) return host.refuse(host.t("There is no lesson “{0}”.", name));
+    if (text === undefined) return host.refuse(`There is no lesson “${name}”.`);
     return await this.#play(`${name}.raft`, text, name);
   }
 
   async #playFile(file: File): Result {
     const { host } = this.#context;
-    if (file.size > maxBytes)
-      return host.refuse(host.t("{0} is too large for a scenario.", file.name));
+    if (file.size > maxBytes) return host.refuse(`${file.name} is too large for a scenario.`);
     return await this.#play(file.name, textOfUserFile(new Uint8Array(await file.arrayBuffer())));
   }
 

@@ -8,7 +8,6 @@ import type {
   TextInputOptions,
   TextInputResult,
 } from "../../../commands/index.ts";
-import { inEnglish as t } from "../../../views/wording/sentences/index.ts";
 import { showDialog } from "./dialog.ts";
 import { icon } from "./icon.ts";
 import { headingRow, matchingItems, moveInList, rowTexts } from "./pick-list.ts";
@@ -67,7 +66,7 @@ function chooseFrom<Item extends PickItem>(
       <div class="rows">
         ${shown.map((item) => (item.isHeading ? headingRow(item) : row(item)))}
       </div>
-      <p class="prompt" role="status">${first === undefined ? t("Nothing matches.") : nothing}</p>
+      <p class="prompt" role="status">${first === undefined ? "Nothing matches." : nothing}</p>
     </div>`;
   });
 }
@@ -102,7 +101,7 @@ export function chooseSome<Item extends PickItem>(
         </div>
       </div>
       <div class="buttons">
-        <button class="button primary" @click=${accept}>${t("OK")}</button>
+        <button class="button primary" @click=${accept}>OK</button>
       </div>`;
   });
 }
@@ -128,7 +127,7 @@ export function enterText(options: TextInputOptions): Promise<TextInputResult | 
       <p class="prompt" role="status">${isWrong ? icon("error") : nothing}${remark}</p>
       <div class="buttons">
         ${button && html`<button class="button" @click=${other}>${icon(button.icon)}${button.tooltip}</button>`}
-        <button class="button primary" @click=${accept}>${t("OK")}</button>
+        <button class="button primary" @click=${accept}>OK</button>
       </div>`;
   });
   // The user can copy the given text, or type over it.
@@ -140,7 +139,7 @@ export async function showConfirmDialog({ question, detail, yes }: Confirmation)
   const answered = await showDialog<true>(question, (answer) => {
     return html`<p class="prompt">${detail}</p>
       <div class="buttons">
-        <button class="button" @click=${() => answer()}>${t("Cancel")}</button>
+        <button class="button" @click=${() => answer()}>Cancel</button>
         <button class="button primary" autofocus @click=${() => answer(true)}>${yes}</button>
       </div>`;
   });

@@ -1,5 +1,4 @@
 import { html, render, type TemplateResult } from "lit";
-import { inEnglish as t } from "../../../views/wording/sentences/index.ts";
 import { icon } from "./icon.ts";
 
 /** What a dialog shows below its title. `draw` shows it again after a change. */
@@ -27,9 +26,7 @@ export function showDialog<Answer>(
   const draw = () => {
     const view = html`<div class="dialog-head">
         <h2>${title}</h2>
-        <button class="plain" aria-label=${t("Close")} @click=${() => answer()}>
-          ${icon("close")}
-        </button>
+        <button class="plain" aria-label="Close" @click=${() => answer()}>${icon("close")}</button>
       </div>
       ${content(answer, draw)}`;
     render(view, dialog);

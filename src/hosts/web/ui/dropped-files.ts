@@ -1,4 +1,3 @@
-import { inEnglish as t } from "../../../views/wording/sentences/index.ts";
 import { showNotice } from "./notices.ts";
 
 /** Opens a file. Returns false, and tells the user nothing, if the file is not of its kind. */
@@ -20,13 +19,11 @@ export function acceptDroppedFiles(page: Document): void {
     const file = event.dataTransfer?.files[0];
     if (file === undefined) return;
     event.preventDefault();
-    offerToTakers(file).catch(() =>
-      showNotice("error", t("{0} could not be read.", file.name), []),
-    );
+    offerToTakers(file).catch(() => showNotice("error", `${file.name} could not be read.`, []));
   });
 }
 
 async function offerToTakers(file: File): Promise<void> {
   for (const handler of handlers) if (await handler(file)) return;
-  showNotice("warning", t("This page cannot open {0}.", file.name), []);
+  showNotice("warning", `This page cannot open ${file.name}.`, []);
 }

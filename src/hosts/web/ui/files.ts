@@ -1,4 +1,3 @@
-import { inEnglish as t } from "../../../views/wording/sentences/index.ts";
 import { showNotice, type NoticeButton } from "./notices.ts";
 
 /** A browser reads the bytes of a download after the click, and does not say when it is done. */
@@ -20,12 +19,12 @@ export function download(
   if (parent === window) return true;
   const text =
     outcome === "forbidden"
-      ? t("{0} was not downloaded, because the site that embeds this page blocks downloads.", name)
-      : t("If {0} was not downloaded, the site that embeds this page blocks downloads.", name);
+      ? `${name} was not downloaded, because the site that embeds this page blocks downloads.`
+      : `If ${name} was not downloaded, the site that embeds this page blocks downloads.`;
   const advice =
     alternatives.length === 0
-      ? t("Open this page in its own tab.")
-      : t("You can copy the text, and save it under that name.");
+      ? "Open this page in its own tab."
+      : "You can copy the text, and save it under that name.";
   showNotice(
     outcome === "forbidden" ? "warning" : "information",
     `${text} ${advice}`,

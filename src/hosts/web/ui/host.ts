@@ -7,7 +7,6 @@ import {
   type Host,
   type Refused,
 } from "../../../commands/index.ts";
-import { inEnglish } from "../../../views/wording/sentences/index.ts";
 import { chooseOne, chooseOrType, chooseSome, enterText, showConfirmDialog } from "./ask.ts";
 import { showDialog } from "./dialog.ts";
 import { showNotice, type ShownNotice } from "./notices.ts";
@@ -25,7 +24,6 @@ const shortMillis = 1000;
 export class WebHost implements Host {
   readonly #commands = new Map<string, (given: readonly unknown[]) => unknown>();
 
-  readonly t = inEnglish;
   readonly pickOne = chooseOne;
   readonly pickSome = chooseSome;
   readonly pickOrType = chooseOrType;
@@ -52,12 +50,12 @@ export class WebHost implements Host {
 
   async execute(id: string, ...given: readonly unknown[]): Promise<unknown> {
     const command = this.#commands.get(id);
-    if (command === undefined) return this.refuse(this.t("This needs Raft Lab in VS Code."));
+    if (command === undefined) return this.refuse("This needs Raft Lab in VS Code.");
     try {
       return await command(given);
     } catch (error) {
       const reason = error instanceof Error ? error.message : String(error);
-      const text = this.t("Raft Lab could not do this: {0}", reason);
+      const text = `Raft Lab could not do this: ${reason}`;
       this.output.error(error);
       this.notify("error", text, []);
       return { refused: text };
@@ -105,9 +103,7 @@ export class WebHost implements Host {
 
   async copy(text: string): Promise<void> {
     if (await this.copied(text)) return;
-    const title = this.t(
-      "The browser does not let this page use the clipboard. Copy the text from here.",
-    );
+    const title = "The browser does not let this page use the clipboard. Copy the text from here.";
     void showDialog(title, () => html`<pre tabindex="0" autofocus>${text}</pre>`);
   }
 
@@ -123,7 +119,7 @@ export class WebHost implements Host {
 
   async #withProgressAfter<Result>(millis: number, title: string, task: CancellableTask<Result>) {
     const cancelling = new AbortController();
-    const cancel = { label: this.t("Cancel"), press: () => cancelling.abort() };
+    const cancel = { label: "Cancel", press: () => cancelling.abort() };
     let notice: ShownNotice | undefined;
     const timer = setTimeout(() => (notice = showNotice("progress", title, [cancel])), millis);
     try {

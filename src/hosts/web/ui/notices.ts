@@ -1,5 +1,4 @@
 import { html, nothing, render } from "lit";
-import { inEnglish as t } from "../../../views/wording/sentences/index.ts";
 import { icon } from "./icon.ts";
 
 export interface NoticeButton {
@@ -26,7 +25,7 @@ const maxNotices = 3;
 
 const container = document.body.appendChild(document.createElement("aside"));
 container.className = "notices";
-container.ariaLabel = t("Notifications");
+container.ariaLabel = "Notifications";
 container.ariaLive = "polite";
 
 /** Shows a text until the user closes it, or presses one of its buttons. The same text is shown only once. */
@@ -50,7 +49,7 @@ export function showNotice(
   const change = (text: string) => {
     const view = html`${icon(icons[kind])}
       <p>${text}</p>
-      <button class="plain" aria-label=${t("Close")} @click=${close}>${icon("close")}</button>
+      <button class="plain" aria-label="Close" @click=${close}>${icon("close")}</button>
       ${buttons.length === 0 ? nothing : html`<div class="buttons">${buttons.map(button)}</div>`}`;
     render(view, notice);
   };

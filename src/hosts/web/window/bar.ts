@@ -1,5 +1,4 @@
 import { html, nothing, type TemplateResult } from "lit";
-import { inEnglish as t } from "../../../views/wording/sentences/index.ts";
 import { icon } from "../ui/icon.ts";
 import { moveInList } from "../ui/pick-list.ts";
 
@@ -21,11 +20,11 @@ export function topBar(items: readonly BarItem[]): TemplateResult {
   const buttons = (area: BarItem["area"]) =>
     items.filter((item) => item.area === area && item.isOffered?.() !== false).map(button);
   return html`<div class="bar">
-    <h1>${logo}<span>${t("Raft Lab")}</span></h1>
-    <nav aria-label=${t("Sections")}>${buttons("sections")}</nav>
+    <h1>${logo}<span>Raft Lab</span></h1>
+    <nav aria-label="Sections">${buttons("sections")}</nav>
     ${buttons("actions")}
     <div @keydown=${moveInMenu}>
-      <button class="plain" popovertarget="more" aria-label=${t("More")} title=${t("More")}>
+      <button class="plain" popovertarget="more" aria-label="More" title="More">
         ${icon("menu")}
       </button>
       <div id="more" popover @click=${closeMenu}>
@@ -37,7 +36,7 @@ export function topBar(items: readonly BarItem[]): TemplateResult {
 }
 
 export function extensionHintText(): string {
-  return t("To run real nodes with real files, or to test your own Raft, use Raft Lab in VS Code.");
+  return "To run real nodes with real files, or to test your own Raft, use Raft Lab in VS Code.";
 }
 
 /** The same picture as media/icon.svg. */

@@ -25,7 +25,7 @@ export class PanelInFrame extends Panel {
     super(lab, host);
     this.#shell = shell;
     const onMessage = (request: unknown) => void this.onMessage(request);
-    this.frame = new PageFrame({ name: "panel", title: host.t("Raft Cluster"), onMessage });
+    this.frame = new PageFrame({ name: "panel", title: "Raft Cluster", onMessage });
     shell.containers.panel.append(this.frame.element);
     const catchUp = () => {
       if (this.isVisible) this.resendState();
@@ -88,10 +88,6 @@ export class PanelInFrame extends Panel {
 
   protected set prefersDetails(isOn: boolean) {
     storeText(detailsKey, String(isOn));
-  }
-
-  protected strings(): Readonly<Record<string, string>> {
-    return {};
   }
 
   protected opensWithCluster(): boolean {

@@ -1,6 +1,5 @@
 import { html, render } from "lit";
 import { Emitter } from "../../../commands/index.ts";
-import { inEnglish as t } from "../../../views/wording/sentences/index.ts";
 import { icon } from "../ui/icon.ts";
 import { extensionHintText, hideMenu, topBar, type BarItem } from "./bar.ts";
 import { magnification } from "./magnify.ts";
@@ -32,7 +31,7 @@ export class Shell {
 
   constructor() {
     const main = document.createElement("main");
-    main.ariaLabel = t("Raft Lab");
+    main.ariaLabel = "Raft Lab";
     main.append(...Object.values(this.containers));
     const footer = Object.assign(document.createElement("footer"), {
       textContent: extensionHintText(),
@@ -112,7 +111,7 @@ export class Shell {
   }
 
   #slideExit() {
-    const label = t("Leave the Slide (Esc)");
+    const label = "Leave the Slide (Esc)";
     return html`<button
       class="plain slide-exit"
       title=${label}

@@ -37,7 +37,7 @@ export function addSimulationButtons(context: WebContext): void {
   const { host, lab, panel, shell } = context;
   shell.add({
     area: "sections",
-    label: host.t("Simulation"),
+    label: "Simulation",
     icon: "pulse",
     isCurrent: () => shell.front === "panel" && panel.run?.control !== undefined,
     press: () => {
@@ -48,7 +48,7 @@ export function addSimulationButtons(context: WebContext): void {
   });
   shell.add({
     area: "menu",
-    label: host.t("New Simulation…"),
+    label: "New Simulation…",
     icon: "add",
     press: () => host.execute("raftLab.startSimulation"),
   });

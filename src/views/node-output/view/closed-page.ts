@@ -1,35 +1,33 @@
 import { html, type TemplateResult } from "lit";
 import { unreachable } from "../../../raft/index.ts";
-import type { NodeOutputCommand, NoOutputReason, Translations } from "../protocol.ts";
-import { createTranslator, type Translate } from "../../wording/index.ts";
+import type { NodeOutputCommand, NoOutputReason } from "../protocol.ts";
 
 /** The page while there is no node output to show. */
 export function closedPage(
-  { why, strings }: { readonly why: NoOutputReason; readonly strings: Translations },
+  { why }: { readonly why: NoOutputReason },
   run: (command: NodeOutputCommand) => void,
 ): TemplateResult {
-  const t = createTranslator(strings);
-  return html` <p>${textOf(why, t)}</p>
+  return html` <p>${textOf(why)}</p>
     <div class="buttons" ?hidden=${why !== "noCluster"}>
       <button class="button primary" @click=${() => run("startCluster")}>
-        <i class="codicon codicon-play" aria-hidden="true"></i>${t("Start Raft Cluster")}
+        <i class="codicon codicon-play" aria-hidden="true"></i>${"Start Raft Cluster"}
       </button>
       <button class="button" @click=${() => run("startTour")}>
-        <i class="codicon codicon-mortar-board" aria-hidden="true"></i>${t("Take the Guided Tour")}
+        <i class="codicon codicon-mortar-board" aria-hidden="true"></i>${"Take the Guided Tour"}
       </button>
     </div>`;
 }
 
-function textOf(why: NoOutputReason, t: Translate): string {
+function textOf(why: NoOutputReason): string {
   switch (why) {
     case "noCluster":
-      return t("The output of every node appears here, side by side.");
+      return "The output of every node appears here, side by side.";
     case "starting":
-      return t("The cluster is starting");
+      return "The cluster is starting";
     case "stopping":
-      return t("The cluster is stopping");
+      return "The cluster is stopping";
     case "playedLog":
-      return t("The panel plays a log. The output of its nodes is the log itself.");
+      return "The panel plays a log. The output of its nodes is the log itself.";
     default:
       return unreachable(why);
   }

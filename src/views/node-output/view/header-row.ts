@@ -3,7 +3,7 @@ import type { NodeId } from "../../../raft/index.ts";
 import { termColourStyle } from "../../frame/view/index.ts";
 import type { OutputArrangement } from "../model.ts";
 import type { NodeOutputMetadata, OutputNodeStatus } from "../protocol.ts";
-import { roleText, type Translate } from "../../wording/index.ts";
+import { roleText } from "../../wording/index.ts";
 import { iconOfNode } from "./icons.ts";
 
 export interface HeaderActions {
@@ -15,11 +15,10 @@ export interface HeaderActions {
 export function headerRow(
   { nodes, hasFiles }: NodeOutputMetadata,
   arrangement: OutputArrangement,
-  t: Translate,
   { arrange, open }: HeaderActions,
 ): TemplateResult {
   const isMerged = arrangement === "merged";
-  const other = isMerged ? t("Show the nodes side by side") : t("Merge the output by time");
+  const other = isMerged ? "Show the nodes side by side" : "Merge the output by time";
   const icon = isMerged ? "split-horizontal" : "list-flat";
   return html`<div class="row head" role="row">
     <div class="time" role="columnheader">
@@ -32,18 +31,17 @@ export function headerRow(
         <i class="codicon codicon-${icon}" aria-hidden="true"></i>
       </button>
     </div>
-    ${nodes.map((node) => headOf(node, hasFiles, t, open))}
+    ${nodes.map((node) => headOf(node, hasFiles, open))}
   </div>`;
 }
 
 function headOf(
   node: OutputNodeStatus,
   hasFile: boolean,
-  t: Translate,
   open: (node: NodeId) => void,
 ): TemplateResult {
   const { id, name, what, term } = node;
-  const role = node.isScriptEnd === true ? t("script ended") : formatRoleOrDown(what, t);
+  const role = node.isScriptEnd === true ? "script ended" : formatRoleOrDown(what);
   const label = html`<i class="codicon codicon-${iconOfNode(node)}" aria-hidden="true"></i>
     <b>${name}</b> <span class="what">${role}</span> <span class="term-chip">t${term}</span>`;
   const look = `node is-${what}`;
@@ -51,7 +49,7 @@ function headOf(
     return html`<div class=${look} .style=${termColourStyle(term)} role="columnheader">
       <span>${label}</span>
     </div>`;
-  const title = t("Open the output of {0}", name);
+  const title = `Open the output of ${name}`;
   return html`<div class=${look} .style=${termColourStyle(term)} role="columnheader">
     <button title=${title} data-node=${id} @click=${() => open(id)}>
       ${label} <i class="codicon codicon-go-to-file" aria-hidden="true"></i>
@@ -59,6 +57,6 @@ function headOf(
   </div>`;
 }
 
-export function formatRoleOrDown(what: OutputNodeStatus["what"], t: Translate): string {
-  return what === "down" ? t("crashed") : roleText(what, t);
+export function formatRoleOrDown(what: OutputNodeStatus["what"]): string {
+  return what === "down" ? "crashed" : roleText(what);
 }

@@ -13,12 +13,11 @@ import {
   type NodeAfterLine,
   type Row,
 } from "../rows.ts";
-import { bareTimeText, createTranslator, timeText, type Translate } from "../../wording/index.ts";
+import { bareTimeText, timeText } from "../../wording/index.ts";
 import { formatRoleOrDown } from "./header-row.ts";
 import { iconOfLine } from "./icons.ts";
 
 interface RowContext {
-  readonly t: Translate;
   readonly isMerged: boolean;
   /**
    * The moment on the panel, and the event of the last line before it. Both are null while the panel is
@@ -38,7 +37,6 @@ export function lineRows(model: OpenNodeOutputModel, arrangement: OutputArrangem
   const isMerged = arrangement === "merged";
   const rows = isMerged ? mergedRows(lines, columns) : sideBySideRows(lines, columns);
   const context: RowContext = {
-    t: createTranslator(model.strings),
     isMerged,
     moment,
     now: moment === null ? null : (lines.findLast(({ seq }) => seq < moment)?.seq ?? null),
@@ -94,11 +92,11 @@ function lineOf(
   { line, lane, isNewTerm }: LineInColumn,
   context: RowContext,
 ): TemplateResult {
-  const { moment, now, t, isMerged, nodes } = context;
+  const { moment, now, isMerged, nodes } = context;
   const state = stateOf(line, moment, now);
   const name = nodes.get(node) ?? node;
-  const role = formatRoleOrDown(line.role, t);
-  const head = t("{0}, {1}, term {2}, {3}:", name, timeText(line.time), line.term, role);
+  const role = formatRoleOrDown(line.role);
+  const head = `${name}, ${timeText(line.time)}, term ${line.term}, ${role}:`;
   const icon = iconOfLine(line);
   const look = line.isScriptEnd === true ? "ended" : (line.sign ?? "plain");
   return html`<div

@@ -3,7 +3,7 @@ import { setTermColours } from "../../frame/view/index.ts";
 import { copiedText } from "../copied-text.ts";
 import { arrangementFor, type OpenNodeOutputModel, type OutputArrangement } from "../model.ts";
 import { timeTravelKeys, type NodeOutputCommand } from "../protocol.ts";
-import { bareTimeText, createTranslator } from "../../wording/index.ts";
+import { bareTimeText } from "../../wording/index.ts";
 import type { NodeOutputRequest } from "../decode-request.ts";
 import { listenToGridKeys, setTabStop } from "./grid-keys.ts";
 import { headerRow } from "./header-row.ts";
@@ -82,9 +82,8 @@ export class NodeOutputGrid {
     this.#model = model;
     // `before` changes only when other lines come, so the request is answered.
     if (before?.before !== model.before) this.#isAsking = false;
-    const { metadata, strings } = model;
+    const { metadata } = model;
     const { nodes, moment } = metadata;
-    const t = createTranslator(strings);
     const arrangement = arrangementFor(this.#chosen, nodes.length, this.#scroller.clientWidth);
     const anchor = this.#anchor();
     this.#grid.className = arrangement;
@@ -92,16 +91,16 @@ export class NodeOutputGrid {
     setTermColours(this.#grid, metadata.termColours, before?.metadata.termColours);
     const longest = bareTimeText(model.lines.at(-1)?.time ?? 0).length;
     this.#grid.style.setProperty("--time-length", String(longest));
-    this.#title.textContent = t("Node output");
+    this.#title.textContent = "Node output";
     this.#grid.setAttribute("aria-label", this.#title.textContent);
     this.#notice.hidden = metadata.notice === undefined;
     this.#notice.textContent = metadata.notice ?? "";
     this.#none.hidden = metadata.prints === undefined || model.lines.length > 0;
     this.#none.textContent =
       metadata.prints === "unrecorded"
-        ? t("In real time, your prints are in the test output. In virtual time, they appear here.")
-        : t("Your nodes have printed nothing.");
-    const head = headerRow(metadata, arrangement, t, {
+        ? "In real time, your prints are in the test output. In virtual time, they appear here."
+        : "Your nodes have printed nothing.";
+    const head = headerRow(metadata, arrangement, {
       arrange: (wanted) => this.#arrange(wanted),
       open: (node) => this.#options.send({ kind: "open", node }),
     });
@@ -230,9 +229,8 @@ export class NodeOutputGrid {
   #drawNewest(): void {
     const model = this.#model;
     if (model === null) return;
-    const t = createTranslator(model.strings);
     const isPast = model.metadata.moment !== null;
-    const label = isPast ? t("Back to live") : t("Newest lines");
+    const label = isPast ? "Back to live" : "Newest lines";
     this.#newest.hidden = this.#follows;
     render(
       html`<button class="button" @click=${() => this.#toNewest()}>

@@ -1,5 +1,4 @@
 import { unreachable } from "../../../raft/index.ts";
-import type { Translate } from "../../wording/index.ts";
 import { nodeNameLookup, voteTallies } from "../cluster/node-status.ts";
 import { partitionSides } from "../cluster/partition.ts";
 import type { NodePicture, PanelPicture, SceneClient, ScenePicture } from "../protocol/protocol.ts";
@@ -19,23 +18,22 @@ export function formatSceneNode(
   node: NodePicture,
   scene: ScenePicture,
   cluster: Cluster,
-  t: Translate,
 ): FormattedSceneNode {
   const { parts, values, logs } = scene;
   const [hasRoles, isUp] = [parts.includes("roles"), node.life === "running"];
-  const name = hasRoles ? nodeNameLookup(cluster)(node.id) : t("server");
+  const name = hasRoles ? nodeNameLookup(cluster)(node.id) : "server";
   // A candidate counts its own vote only when it has saved it. The picture shows no disks.
   const { counted } = voteTallies(node, cluster)[0];
-  const votes = counted <= 1 ? t("1 vote") : t("{0} votes", counted);
-  const role = isUp ? (hasRoles ? formatRole(node, t) : "") : t("crashed");
+  const votes = counted <= 1 ? "1 vote" : `${counted} votes`;
+  const role = isUp ? (hasRoles ? formatRole(node) : "") : "crashed";
   const tally = isUp && hasRoles && node.role === "candidate" ? votes : "";
-  const term = isUp && parts.includes("terms") ? t("term {0}", node.currentTerm) : "";
+  const term = isUp && parts.includes("terms") ? `term ${node.currentTerm}` : "";
   const value = values[node.id];
   const entries = (logs[node.id] ?? []).map(({ text, isCommitted }) =>
-    isCommitted ? text : t("{0} (not final)", text),
+    isCommitted ? text : `${text} (not final)`,
   );
-  const log = entries.length === 0 ? "" : t("log: {0}", entries.join(", "));
-  const holds = value === undefined || value === "" ? "" : t("holds {0}", value);
+  const log = entries.length === 0 ? "" : `log: ${entries.join(", ")}`;
+  const holds = value === undefined || value === "" ? "" : `holds ${value}`;
   const number =
     hasRoles || cluster.nodes.length === 1 ? "" : ` ${cluster.nodes.indexOf(node) + 1}`;
   return {
@@ -47,43 +45,39 @@ export function formatSceneNode(
 }
 
 /** A node is called a follower only once it has a leader to follow. */
-function formatRole({ role, leaderId }: NodePicture, t: Translate): string {
-  if (role === "follower") return leaderId === null ? "" : t("follower");
-  return role === "leader" ? t("leader") : t("candidate");
+function formatRole({ role, leaderId }: NodePicture): string {
+  if (role === "follower") return leaderId === null ? "" : "follower";
+  return role === "leader" ? "leader" : "candidate";
 }
 
 /** What the screen of a client shows. */
-export function formatClientState({ state }: SceneClient, t: Translate): string {
+export function formatClientState({ state }: SceneClient): string {
   switch (state) {
     case "idle":
       return "";
     case "waiting":
-      return t("waits");
+      return "waits";
     case "confirmed":
-      return t("OK");
+      return "OK";
     case "failed":
-      return t("failed");
+      return "failed";
     default:
       return unreachable(state);
   }
 }
 
 /** One line for each node, client and cut. A screen reader gets the lines that have changed since the last beat. */
-export function sceneScreenReaderLines(
-  scene: ScenePicture,
-  cluster: Cluster,
-  t: Translate,
-): readonly string[] {
+export function sceneScreenReaderLines(scene: ScenePicture, cluster: Cluster): readonly string[] {
   const nameOf = nodeNameLookup(cluster);
   const [side] = partitionSides(cluster);
   return [
-    ...cluster.nodes.map((node) => formatSceneNode(node, scene, cluster, t).spoken),
+    ...cluster.nodes.map((node) => formatSceneNode(node, scene, cluster).spoken),
     ...scene.clients.flatMap((client) =>
-      client.state === "idle" ? [] : `${client.name}: ${formatClientState(client, t)}`,
+      client.state === "idle" ? [] : `${client.name}: ${formatClientState(client)}`,
     ),
     ...(side === undefined
       ? []
-      : [t("Cut off from the others: {0}", side.nodes.map(nameOf).join(", "))]),
+      : [`Cut off from the others: ${side.nodes.map(nameOf).join(", ")}`]),
   ];
 }
 

@@ -1,4 +1,3 @@
-import type { Translate } from "../../wording/index.ts";
 import {
   hostSupports,
   panelCommandProperties,
@@ -22,8 +21,8 @@ export function filterAvailableButtons<Button extends { readonly command: PanelC
 }
 
 /** How the user starts a cluster. A host without sockets and files starts a simulated one. */
-export function startClusterCommand(limits: HostLimits, t: Translate) {
+export function startClusterCommand(limits: HostLimits) {
   return hostSupports(limits, "startCluster")
-    ? ({ command: "startCluster", title: t("Start Raft Cluster") } as const)
-    : ({ command: "startSimulation", title: t("Start Simulation") } as const);
+    ? ({ command: "startCluster", title: "Start Raft Cluster" } as const)
+    : ({ command: "startSimulation", title: "Start Simulation" } as const);
 }

@@ -1,4 +1,3 @@
-import type { Translate } from "../../wording/index.ts";
 import type { EntryTally, NodePicture, PanelPicture } from "../protocol/protocol.ts";
 import { noteOf, type HeadlineNote } from "./headline-note.ts";
 
@@ -6,7 +5,6 @@ import { noteOf, type HeadlineNote } from "./headline-note.ts";
 export function submittedEntriesNotes(
   picture: PanelPicture,
   leader: NodePicture | undefined,
-  t: Translate,
 ): { readonly news: readonly HeadlineNote[]; readonly old: readonly HeadlineNote[] } {
   const { entryTally, replaced, nodes } = picture;
   if (entryTally?.last !== undefined) {
@@ -22,26 +20,27 @@ export function submittedEntriesNotes(
   const waiting = byLeader ? byLeader.waiting : 0;
   const news = [
     ...noteOf("replaced", replaced),
-    ...noteOf("waiting", waiting > 0 ? t("Uncommitted entries: {0} waiting.", waiting) : ""),
+    ...noteOf("waiting", waiting > 0 ? `Uncommitted entries: ${waiting} waiting.` : ""),
   ];
   const isEmpty = nodes.every(
     ({ submitted, lastLogIndex }) => (submitted?.held ?? lastLogIndex) === 0,
   );
   if (isEmpty && leader !== undefined)
-    return { news, old: noteOf("noEntries", t("No submitted entries yet.")) };
+    return { news, old: noteOf("noEntries", "No submitted entries yet.") };
   const tally = entryTally ?? byLeader;
-  return { news, old: tally ? committedNote(tally, t) : [] };
+  return { news, old: tally ? committedNote(tally) : [] };
 }
 
 /** A count of the submitted entries would contradict the cells, which include the leaders' no-ops. */
-function committedNote(
-  { committed, commitIndex, newestCommitted }: EntryTally,
-  t: Translate,
-): readonly HeadlineNote[] {
+function committedNote({
+  committed,
+  commitIndex,
+  newestCommitted,
+}: EntryTally): readonly HeadlineNote[] {
   if (committed === 0 || commitIndex === 0) return [];
   return newestCommitted === null || /^\d/.test(newestCommitted)
-    ? noteOf("committedUpTo", t("Committed up to index {0}.", commitIndex))
-    : noteOf("commandCommitted", t("{0} is committed.", newestCommitted));
+    ? noteOf("committedUpTo", `Committed up to index ${commitIndex}.`)
+    : noteOf("commandCommitted", `${newestCommitted} is committed.`);
 }
 
 /** Without the fate of each entry, only the leader's log is counted. */

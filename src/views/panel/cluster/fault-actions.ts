@@ -1,4 +1,3 @@
-import type { Translate } from "../../wording/index.ts";
 import { linkState, type LinkEnds } from "./link-status.ts";
 import { filterAvailableButtons } from "./available-commands.ts";
 import type { PanelAction } from "./panel-action.ts";
@@ -9,16 +8,15 @@ export function messageFaultActions(
   { id, end, arrival }: FlightPicture,
   picture: PanelPicture,
   time: number,
-  t: Translate,
 ): readonly PanelAction[] {
   if (!isLive(picture.source)) return [];
   const isFlying = end === null && (arrival === null || time < arrival);
   const isEnabled = isFlying && (picture.clock.position === "live" || !picture.source.isObserved);
   const target = { message: id };
   return filterAvailableButtons<PanelAction>(picture.source, [
-    { command: "dropMessage", icon: "trash", text: t("Drop"), key: "D", isEnabled, target },
-    { command: "duplicateMessage", icon: "copy", text: t("Duplicate"), isEnabled, target },
-    { command: "holdMessage", icon: "watch", text: t("Hold Back"), isEnabled, target },
+    { command: "dropMessage", icon: "trash", text: "Drop", key: "D", isEnabled, target },
+    { command: "duplicateMessage", icon: "copy", text: "Duplicate", isEnabled, target },
+    { command: "holdMessage", icon: "watch", text: "Hold Back", isEnabled, target },
   ]);
 }
 
@@ -27,7 +25,6 @@ export function linkFaultActions(
   { from, to }: LinkEnds,
   picture: PanelPicture,
   nameOf: (id: string) => string,
-  t: Translate,
 ): readonly PanelAction[] {
   if (!isLive(picture.source)) return [];
   const state = linkState(picture, { from, to });
@@ -45,7 +42,7 @@ export function linkFaultActions(
           {
             command: "cutLink",
             icon: "debug-disconnect",
-            text: t("Cut"),
+            text: "Cut",
             isEnabled,
             target: { from, to },
           } as const,
@@ -56,7 +53,7 @@ export function linkFaultActions(
             ({
               command: "cutLink",
               icon: "debug-disconnect",
-              text: t("Cut {0} → {1}", nameOf(direction.from), nameOf(direction.to)),
+              text: `Cut ${nameOf(direction.from)} → ${nameOf(direction.to)}`,
               isEnabled,
               target: { ...direction, isOneWay: true },
             }) as const,
@@ -65,7 +62,7 @@ export function linkFaultActions(
           {
             command: "healLink",
             icon: "link",
-            text: t("Heal Link"),
+            text: "Heal Link",
             isEnabled,
             target: { from, to },
           } as const,
@@ -73,7 +70,7 @@ export function linkFaultActions(
     {
       command: "disturbNetwork",
       icon: "pulse",
-      text: t("Delay or Lose Messages…"),
+      text: "Delay or Lose Messages…",
       isEnabled,
       target: { from, to },
     },

@@ -28,7 +28,7 @@ import {
   reachesOwnMajority,
   withDeadLinksCut,
 } from "./network-notes.ts";
-import { joinWithAnd, withFullStop, type Translate } from "../../wording/index.ts";
+import { joinWithAnd, withFullStop } from "../../wording/index.ts";
 import {
   configurationOf,
   isMajorityKnown,
@@ -59,11 +59,11 @@ export interface ClusterHeadline {
 const maxNotes = 2;
 
 /** Describes the cluster at this moment. */
-export function createHeadline(picture: PanelPicture, t: Translate): ClusterHeadline {
+export function createHeadline(picture: PanelPicture): ClusterHeadline {
   const headline = isLogPlayback(picture.source)
-    ? loggedHeadline(picture, t)
-    : clusterHeadline(picture, t);
-  const alarm = brokenOf(picture, t);
+    ? loggedHeadline(picture)
+    : clusterHeadline(picture);
+  const alarm = brokenOf(picture);
   return {
     ...headline,
     ...(alarm !== undefined && { alarm }),
@@ -82,11 +82,15 @@ export function currentEventText(
 }
 
 /** The headline as text, for a screen reader. A broken rule comes first. */
-export function headlineText(
-  { title, term, waiting, caveat, alarm, notes }: ClusterHeadline,
-  t: Translate,
-): string {
-  const who = term === undefined ? title : `${title} ${t("term {0}", term)}.`;
+export function headlineText({
+  title,
+  term,
+  waiting,
+  caveat,
+  alarm,
+  notes,
+}: ClusterHeadline): string {
+  const who = term === undefined ? title : `${title} term ${term}.`;
   return [
     ...(alarm === undefined ? [] : [alarm]),
     who,
@@ -96,7 +100,7 @@ export function headlineText(
   ].join(" ");
 }
 
-function clusterHeadline(shown: PanelPicture, t: Translate): ClusterHeadline {
+function clusterHeadline(shown: PanelPicture): ClusterHeadline {
   const { source, clock, members } = shown;
   const state = source.hasControl && clock.position === "live" ? source.state : undefined;
   if (state === "ended") {
@@ -106,64 +110,62 @@ function clusterHeadline(shown: PanelPicture, t: Translate): ClusterHeadline {
       ? shown.runs.find(({ isShown }) => isShown)?.name
       : undefined;
     return {
-      title: name === undefined ? t("The cluster has stopped.") : t("{0} has ended.", name),
-      notes: [...unstored, t("You can still explore its timeline.")],
+      title: name === undefined ? "The cluster has stopped." : `${name} has ended.`,
+      notes: [...unstored, "You can still explore its timeline."],
     };
   }
-  if (members.length === 0) return { title: t("No node has started yet."), notes: [] };
+  if (members.length === 0) return { title: "No node has started yet.", notes: [] };
   const picture = withDeadLinksCut(shown);
   const leader = currentLeaderOf(picture);
   // In the past, the event of the moment is one of the sentences.
   const hasEvent = clock.position === "past" && shown.event !== null && !shown.event.isInternal;
   const count = hasEvent ? maxNotes - 1 : maxNotes;
-  const waiting = state === undefined ? undefined : waitingText(source, t);
-  const aboutCluster = clusterNotes(shown, t)
+  const waiting = state === undefined ? undefined : waitingText(source);
+  const aboutCluster = clusterNotes(shown)
     .filter(({ claim }) => claim !== "notAcceptedYet" || waiting === undefined)
     .map(({ text }) => text);
   const notes = [...(shown.plan === null ? [] : [shown.plan]), ...aboutCluster].slice(0, count);
-  if (leader === undefined) return { title: t("No leader."), ...(waiting && { waiting }), notes };
+  if (leader === undefined) return { title: "No leader.", ...(waiting && { waiting }), notes };
   const isBlocked = isPredictable(picture) && !canLeaderCommit(leader, picture);
-  const caveat = isBlocked && { caveat: t("The leader has no majority.") };
-  const title = t("{0} leads", nodeNameLookup(picture)(leader.id));
+  const caveat = isBlocked && { caveat: "The leader has no majority." };
+  const title = `${nodeNameLookup(picture)(leader.id)} leads`;
   return { title, term: leader.currentTerm, ...caveat, notes };
 }
 
-function waitingText({ waitingEntries }: SourceInfo, t: Translate): string | undefined {
+function waitingText({ waitingEntries }: SourceInfo): string | undefined {
   if (waitingEntries === undefined) return undefined;
   const { first, count } = waitingEntries;
-  return count === 1
-    ? t("{0} is waiting.", first)
-    : t("{0} and {1} more are waiting.", first, count - 1);
+  return count === 1 ? `${first} is waiting.` : `${first} and ${count - 1} more are waiting.`;
 }
 
 /** All that the headline could say about the cluster, the most important first. */
-export function clusterNotes(shown: PanelPicture, t: Translate): readonly HeadlineNote[] {
+export function clusterNotes(shown: PanelPicture): readonly HeadlineNote[] {
   const picture = withDeadLinksCut(shown);
   const leader = currentLeaderOf(picture);
   const nameOf = nodeNameLookup(picture);
-  const { news, old } = submittedEntriesNotes(picture, shownLeaderIn(picture), t);
+  const { news, old } = submittedEntriesNotes(picture, shownLeaderIn(picture));
   const knowsMajority = leader !== undefined && isPredictable(picture);
-  const isolation = knowsMajority ? describeIsolatedLeader(leader, picture, t) : "";
-  const newerTerms = knowsMajority ? describeNewerTerms(leader, picture, t) : "";
-  const tolerance = knowsMajority && newerTerms === "" ? describeCrashTolerance(picture, t) : [];
+  const isolation = knowsMajority ? describeIsolatedLeader(leader, picture) : "";
+  const newerTerms = knowsMajority ? describeNewerTerms(leader, picture) : "";
+  const tolerance = knowsMajority && newerTerms === "" ? describeCrashTolerance(picture) : [];
   const stale = picture.nodes
     .filter((node) => isStaleLeader(node, picture))
     .flatMap(({ id, currentTerm }) =>
-      noteOf("stale", t("{0} is a stale leader of term {1}.", nameOf(id), currentTerm)),
+      noteOf("stale", `${nameOf(id)} is a stale leader of term ${currentTerm}.`),
     );
   return [
     ...news,
-    ...(leader === undefined ? electionNote(picture, t) : []),
+    ...(leader === undefined ? electionNote(picture) : []),
     ...noteOf("isolated", isolation),
     ...noteOf("newerTerm", newerTerms),
-    ...(knowsMajority ? noteOf("changingMembers", membersText(leader, picture, t)) : []),
+    ...(knowsMajority ? noteOf("changingMembers", membersText(leader, picture)) : []),
     ...stale,
-    ...describeUnreachableNodes(picture, leader, t),
-    ...noteOf("linkFaults", describeLinkFaults(shown, t)),
-    ...noteOf("down", downText(picture, t)),
+    ...describeUnreachableNodes(picture, leader),
+    ...noteOf("linkFaults", describeLinkFaults(shown)),
+    ...noteOf("down", downText(picture)),
     ...tolerance.filter(({ claim }) => isolation === "" || claim === "noMajority"),
-    ...noteOf("learners", learnersText(picture, t)),
-    ...(leader === undefined ? [] : laggardNotes(picture, leader, t)),
+    ...noteOf("learners", learnersText(picture)),
+    ...(leader === undefined ? [] : laggardNotes(picture, leader)),
     ...old,
   ];
 }
@@ -183,65 +185,57 @@ function isPredictable(picture: PanelPicture): boolean {
  * Tells which rule is broken: by a finding of this very moment, else by the first finding of the
  * run before it.
  */
-function brokenOf({ findings, clock, source }: PanelPicture, t: Translate): string | undefined {
+function brokenOf({ findings, clock, source }: PanelPicture): string | undefined {
   const finding =
     findings.find(({ seq }) => seq === clock.seq) ?? findings.find(({ seq }) => seq < clock.seq);
   if (finding === undefined) return undefined;
   const text = withFullStop(finding.text);
-  if (finding.check === "scenario") return `${t("The scenario fails.")} ${text}`;
-  if (finding.isHint === true) return `${t("This looks wrong.")} ${text}`;
+  if (finding.check === "scenario") return `The scenario fails. ${text}`;
+  if (finding.isHint === true) return `This looks wrong. ${text}`;
   // The id of a rule means nothing to a student who looks for a bug.
-  if (source.isObserved) return `${t("A rule of Raft is broken.")} ${text}`;
-  return `${t("The rule “{0}” is broken.", finding.check.replaceAll("-", " "))} ${text}`;
+  if (source.isObserved) return `A rule of Raft is broken. ${text}`;
+  return `The rule “${finding.check.replaceAll("-", " ")}” is broken. ${text}`;
 }
 
 /** A log seldom shows that nobody leads, that a node is up, or every vote. So these sentences say less. */
-function loggedHeadline(picture: PanelPicture, t: Translate): ClusterHeadline {
+function loggedHeadline(picture: PanelPicture): ClusterHeadline {
   const { nodes, source, clock } = picture;
   const nameOf = nodeNameLookup(picture);
   const gap = source.logSummary?.gaps.find(({ from, to }) => from < clock.time && clock.time < to);
   if (gap !== undefined) {
-    return {
-      title: t("The leader is unknown here."),
-      notes: [t("The history has a gap: {0}.", gap.text)],
-    };
+    return { title: "The leader is unknown here.", notes: [`The history has a gap: ${gap.text}.`] };
   }
   const leader = shownLeaderIn(picture);
   const newest = Math.max(0, ...nodes.map(({ currentTerm }) => currentTerm));
-  const notes = [loggedElectionNote(picture, newest, t)];
+  const notes = [loggedElectionNote(picture, newest)];
   const end = source.logSummary?.ends?.find(
     ({ from, to }) => from <= clock.time && clock.time < to,
   );
   if (leader === undefined && end !== undefined) {
     const [from, to] = [momentTime(source, end.from, 100), momentTime(source, end.to, 100)];
-    const when = t("Its leadership ends between {0} and {1}.", from, to);
-    return { title: t("{0} may still lead.", nameOf(end.node)), notes: [when, ...notes] };
+    const when = `Its leadership ends between ${from} and ${to}.`;
+    return { title: `${nameOf(end.node)} may still lead.`, notes: [when, ...notes] };
   }
-  if (leader === undefined) return { title: t("No leader is known."), notes };
+  if (leader === undefined) return { title: "No leader is known.", notes };
   const [name, term] = [nameOf(leader.id), leader.currentTerm];
-  if (!isTermKnown(leader)) return { title: t("{0} leads.", name), notes };
-  if (term === newest) return { title: t("{0} leads", name), term, notes: [] };
-  return { title: t("The last known leader is {0}, in", name), term, notes };
+  if (!isTermKnown(leader)) return { title: `${name} leads.`, notes };
+  if (term === newest) return { title: `${name} leads`, term, notes: [] };
+  return { title: `The last known leader is ${name}, in`, term, notes };
 }
 
-function loggedElectionNote(picture: PanelPicture, term: Term, t: Translate): string {
+function loggedElectionNote(picture: PanelPicture, term: Term): string {
   const candidates = picture.nodes.filter(
     (node) => node.role === "candidate" && (!isTermKnown(node) || node.currentTerm === term),
   );
   const [first] = candidates;
   if (first === undefined) return "";
-  const names = joinWithAnd(namesOf(candidates, picture), t);
-  if (candidates.length > 1) return t("{0} are candidates.", names);
-  if (!isTermKnown(first)) return t("{0} is a candidate.", names);
-  return t(
-    "{0} is a candidate in term {1} with at least {2}.",
-    names,
-    term,
-    allVotesText(candidates, picture, t),
-  );
+  const names = joinWithAnd(namesOf(candidates, picture));
+  if (candidates.length > 1) return `${names} are candidates.`;
+  if (!isTermKnown(first)) return `${names} is a candidate.`;
+  return `${names} is a candidate in term ${term} with at least ${allVotesText(candidates, picture)}.`;
 }
 
-function downText(picture: PanelPicture, t: Translate): string {
+function downText(picture: PanelPicture): string {
   // A node that will be added is listed before it has started.
   const down = picture.nodes.filter(
     ({ id, life }) =>
@@ -249,32 +243,26 @@ function downText(picture: PanelPicture, t: Translate): string {
   );
   // If no node is up, the note about the election has said so.
   if (down.length === 0 || down.length === picture.nodes.length) return "";
-  if (down.length > 2) return t("In all, {0} nodes are down.", down.length);
-  const names = joinWithAnd(namesOf(down, picture), t);
-  return down.length === 1 ? t("{0} is down.", names) : t("{0} are down.", names);
+  if (down.length > 2) return `In all, ${down.length} nodes are down.`;
+  const names = joinWithAnd(namesOf(down, picture));
+  return down.length === 1 ? `${names} is down.` : `${names} are down.`;
 }
 
 /** Says which majority counts, until a change of the members is committed (§6). */
-function membersText(leader: NodePicture, picture: PanelPicture, t: Translate): string {
+function membersText(leader: NodePicture, picture: PanelPicture): string {
   const configuration = configurationOf(picture);
   if (isJoint(configuration))
-    return t(
-      "The membership is changing: majorities of both the old and the new members are needed.",
-    );
+    return "The membership is changing: majorities of both the old and the new members are needed.";
   if (leader.isChangingMembers !== true) return "";
   const { length } = configuration.voters;
-  return t(
-    "The membership is changing: a majority is now {0} of {1} voters.",
-    majorityOf(length),
-    length,
-  );
+  return `The membership is changing: a majority is now ${majorityOf(length)} of ${length} voters.`;
 }
 
 /** Names the candidates of the newest term that a majority can have, and counts their votes, or says why no node can win. */
-function electionNote(picture: PanelPicture, t: Translate): readonly HeadlineNote[] {
+function electionNote(picture: PanelPicture): readonly HeadlineNote[] {
   const running = picture.nodes.filter(({ life }) => life === "running");
-  if (running.length === 0) return noteOf("noneRunning", t("No node is running."));
-  const lacking = isMajorityKnown(picture) ? lackingMajority(picture, running, t) : null;
+  if (running.length === 0) return noteOf("noneRunning", "No node is running.");
+  const lacking = isMajorityKnown(picture) ? lackingMajority(picture, running) : null;
   if (lacking !== null) return noteOf("noneElectable", lacking);
   const connected = running.filter((node) => reachesOwnMajority(node, picture));
   const term = Math.max(
@@ -287,52 +275,40 @@ function electionNote(picture: PanelPicture, t: Translate): readonly HeadlineNot
   if (candidates.length === 0) {
     return isScriptDriven(picture.source)
       ? []
-      : noteOf("nextCandidate", t("The first voter to time out asks for votes."));
+      : noteOf("nextCandidate", "The first voter to time out asks for votes.");
   }
-  return noteOf("candidates", candidatesText(candidates, term, picture, t));
+  return noteOf("candidates", candidatesText(candidates, term, picture));
 }
 
 function candidatesText(
   candidates: readonly NodePicture[],
   term: Term,
   picture: PanelPicture,
-  t: Translate,
 ): string {
-  if (candidates.length > 3) return t("Term {0} has {1} candidates.", term, candidates.length);
-  const names = joinWithAnd(namesOf(candidates, picture), t);
-  const votes = allVotesText(candidates, picture, t);
+  if (candidates.length > 3) return `Term ${term} has ${candidates.length} candidates.`;
+  const names = joinWithAnd(namesOf(candidates, picture));
+  const votes = allVotesText(candidates, picture);
   return candidates.length === 1
-    ? t("{0} is a candidate in term {1} with {2}.", names, term, votes)
-    : t("{0} are candidates in term {1} with {2}.", names, term, votes);
+    ? `${names} is a candidate in term ${term} with ${votes}.`
+    : `${names} are candidates in term ${term} with ${votes}.`;
 }
 
 /** `1 and 2 of 3 required votes`, in the order of the candidates. A longer text would wrap the status. */
-function allVotesText(
-  candidates: readonly NodePicture[],
-  picture: PanelPicture,
-  t: Translate,
-): string {
+function allVotesText(candidates: readonly NodePicture[], picture: PanelPicture): string {
   const tallies = candidates.flatMap((node) => voteTallies(node, picture));
   const [needed, other] = new Set(tallies.map((tally) => tally.needed));
   const isAlike = other === undefined && tallies.length === candidates.length;
   if (needed === undefined || !isAlike || !isMajorityKnown(picture)) {
-    return joinWithAnd(
-      candidates.map((node) => votesText(node, picture, t)),
-      t,
-    );
+    return joinWithAnd(candidates.map((node) => votesText(node, picture)));
   }
   const counts = tallies.map(({ counted }) => String(counted));
   if (counts.length > 1 && new Set(counts).size === 1)
-    return t("{0} of {1} required votes each", counts[0] ?? "", needed);
-  return t("{0} of {1} required votes", joinWithAnd(counts, t), needed);
+    return `${counts[0] ?? ""} of ${needed} required votes each`;
+  return `${joinWithAnd(counts)} of ${needed} required votes`;
 }
 
 /** Why no node can be elected: too few are up or connected. Null if a node can be elected. */
-function lackingMajority(
-  picture: PanelPicture,
-  running: readonly NodePicture[],
-  t: Translate,
-): string | null {
+function lackingMajority(picture: PanelPicture, running: readonly NodePicture[]): string | null {
   // While the members change, the nodes count different majorities.
   if (running.some((node) => reachesOwnMajority(node, picture))) return null;
   const configuration = configurationOf(picture);
@@ -340,57 +316,37 @@ function lackingMajority(
   const lacking = tallies.find(({ counted, needed }) => counted < needed);
   if (lacking === undefined) {
     return tolerableFailures(picture, configuration) < 0
-      ? t("No node can reach a majority, so none can be elected.")
+      ? "No node can reach a majority, so none can be elected."
       : null;
   }
   const { counted, of, needed } = lacking;
   if (of === picture.members.length) {
-    return t(
-      "With {0} of {1} nodes up, none can be elected: a majority is {2}.",
-      counted,
-      of,
-      needed,
-    );
+    return `With ${counted} of ${of} nodes up, none can be elected: a majority is ${needed}.`;
   }
   return lacking === tallies[1]
-    ? t(
-        "With {0} of {1} old voters up, none can be elected: a majority is {2}.",
-        counted,
-        of,
-        needed,
-      )
-    : t("With {0} of {1} voters up, none can be elected: a majority is {2}.", counted, of, needed);
+    ? `With ${counted} of ${of} old voters up, none can be elected: a majority is ${needed}.`
+    : `With ${counted} of ${of} voters up, none can be elected: a majority is ${needed}.`;
 }
 
-function votesText(node: NodePicture, picture: PanelPicture, t: Translate): string {
+function votesText(node: NodePicture, picture: PanelPicture): string {
   const [now, old] = voteTallies(node, picture);
   if (!isMajorityKnown(picture)) {
-    return now.counted === 1 ? t("1 vote") : t("{0} votes", now.counted);
+    return now.counted === 1 ? "1 vote" : `${now.counted} votes`;
   }
-  if (old === undefined) return t("{0} of {1} required votes", now.counted, now.needed);
+  if (old === undefined) return `${now.counted} of ${now.needed} required votes`;
   const { counted, needed } = old;
-  return t(
-    "{0} of {1} required votes from the new members and {2} of {3} from the old",
-    now.counted,
-    now.needed,
-    counted,
-    needed,
-  );
+  return `${now.counted} of ${now.needed} required votes from the new members and ${counted} of ${needed} from the old`;
 }
 
-function learnersText(picture: PanelPicture, t: Translate): string {
+function learnersText(picture: PanelPicture): string {
   const learners = configurationOf(picture).learners.map(nodeNameLookup(picture));
   if (learners.length === 0) return "";
-  const names = joinWithAnd(learners, t);
-  return learners.length === 1 ? t("{0} is a learner.", names) : t("{0} are learners.", names);
+  const names = joinWithAnd(learners);
+  return learners.length === 1 ? `${names} is a learner.` : `${names} are learners.`;
 }
 
 /** Names the nodes that lack committed entries. */
-function laggardNotes(
-  picture: PanelPicture,
-  leader: NodePicture,
-  t: Translate,
-): readonly HeadlineNote[] {
+function laggardNotes(picture: PanelPicture, leader: NodePicture): readonly HeadlineNote[] {
   const nameOf = nodeNameLookup(picture);
   // After a partition, it is clear that the nodes on the other side lag. So they are not named.
   const side = partitionSides(picture).find(({ nodes }) => nodes.includes(leader.id));
@@ -398,15 +354,15 @@ function laggardNotes(
     (node) => isLagging(node, leader) && side?.nodes.includes(node.id) !== false,
   );
   if (lagging.length > 3)
-    return noteOf("lagging", t("The logs of {0} nodes lag behind.", lagging.length));
+    return noteOf("lagging", `The logs of ${lagging.length} nodes lag behind.`);
   return lagging.flatMap(({ id, lastLogIndex }) => {
     const [name, behind] = [nameOf(id), leader.lastLogIndex - lastLogIndex];
     const isUnheard = picture.cutLinks.some(({ from, to }) => from === id && to === leader.id);
     return noteOf(
       "lagging",
       isUnheard
-        ? t("{0} is {1} entries behind and cannot reach {2}.", name, behind, nameOf(leader.id))
-        : t("{0} is {1} entries behind.", name, behind),
+        ? `${name} is ${behind} entries behind and cannot reach ${nameOf(leader.id)}.`
+        : `${name} is ${behind} entries behind.`,
     );
   });
 }

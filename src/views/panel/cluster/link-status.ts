@@ -1,6 +1,5 @@
 import type { NodeId } from "../../../raft/index.ts";
 import { findLinkFault } from "../../../trace/index.ts";
-import type { Translate } from "../../wording/index.ts";
 import type { PanelPicture } from "../protocol/protocol.ts";
 
 /**
@@ -52,19 +51,19 @@ export function linkState(picture: Network, { from, to }: LinkEnds): LinkState {
 }
 
 /** What happens to messages in this direction, in a few words. */
-export function formatLinkConditions({ isCut, delay, loss }: LinkConditions, t: Translate): string {
-  if (isCut) return t("cut: no messages get through");
+export function formatLinkConditions({ isCut, delay, loss }: LinkConditions): string {
+  if (isCut) return "cut: no messages get through";
   const texts = [
     ...(delay.max === 0
       ? []
       : [
           delay.min === delay.max
-            ? t("delayed by {0} ms", delay.max)
-            : t("delayed by {0} to {1} ms", delay.min, delay.max),
+            ? `delayed by ${delay.max} ms`
+            : `delayed by ${delay.min} to ${delay.max} ms`,
         ]),
-    ...(loss === 0 ? [] : [t("{0}% lost", Math.round(loss * 100))]),
+    ...(loss === 0 ? [] : [`${Math.round(loss * 100)}% lost`]),
   ];
-  return texts.length === 0 ? t("normal") : texts.join(", ");
+  return texts.length === 0 ? "normal" : texts.join(", ");
 }
 
 /** What a screen reader says of a link. */
@@ -72,12 +71,11 @@ export function linkLabel(
   picture: Network,
   ends: LinkEnds,
   nameOf: (id: NodeId) => string,
-  t: Translate,
 ): string {
-  const there = formatLinkConditions(linkConditionsOf(picture, ends), t);
-  const back = formatLinkConditions(linkConditionsOf(picture, { from: ends.to, to: ends.from }), t);
+  const there = formatLinkConditions(linkConditionsOf(picture, ends));
+  const back = formatLinkConditions(linkConditionsOf(picture, { from: ends.to, to: ends.from }));
   const [from, to] = [nameOf(ends.from), nameOf(ends.to)];
   return there === back
-    ? t("Link between {0} and {1}: {2}", from, to, there)
-    : t("Link from {0} to {1}: {2}; back: {3}", from, to, there, back);
+    ? `Link between ${from} and ${to}: ${there}`
+    : `Link from ${from} to ${to}: ${there}; back: ${back}`;
 }

@@ -1,5 +1,5 @@
 import { isQuorum, isVoter, type NodeId } from "../../../raft/index.ts";
-import { namesOrCount, type Translate } from "../../wording/index.ts";
+import { namesOrCount } from "../../wording/index.ts";
 import { noteOf, type HeadlineNote } from "./headline-note.ts";
 import { formatLinkConditions, linkConditionsOf, linkCssClasses } from "./link-status.ts";
 import { isLagging, nodeNameLookup } from "./node-status.ts";
@@ -39,7 +39,6 @@ function isolationOf(node: NodePicture, picture: PanelPicture): Isolation | unde
 export function describeUnreachableNodes(
   picture: PanelPicture,
   leader: NodePicture | undefined,
-  t: Translate,
 ): readonly HeadlineNote[] {
   if (leader === undefined || partitionSides(picture).length > 0) return [];
   const nameOf = nodeNameLookup(picture);
@@ -49,16 +48,16 @@ export function describeUnreachableNodes(
     if (id === leader.id || life !== "running" || !isVoter(configurationOf(picture), id)) return [];
     const isDeaf = linkConditionsOf(picture, { from: leader.id, to: id }).isCut;
     const isUnheard = linkConditionsOf(picture, { from: id, to: leader.id }).isCut;
-    if (isDeaf) return noteOf("deaf", t("{0} gets no messages from {1}.", nameOf(id), leading));
+    if (isDeaf) return noteOf("deaf", `${nameOf(id)} gets no messages from ${leading}.`);
     // If the node lags, `laggardNotes` already names this as the reason.
     return isUnheard && !isLagging(node, leader)
-      ? noteOf("unheard", t("{0} gets no replies from {1}.", leading, nameOf(id)))
+      ? noteOf("unheard", `${leading} gets no replies from ${nameOf(id)}.`)
       : [];
   });
 }
 
 /** Says where messages are late or lost; empty if nowhere. */
-export function describeLinkFaults(picture: PanelPicture, t: Translate): string {
+export function describeLinkFaults(picture: PanelPicture): string {
   if (picture.disturbances.length === 0) return "";
   const nameOf = nodeNameLookup(picture);
   const ids = picture.members.map(({ id }) => id);
@@ -72,36 +71,32 @@ export function describeLinkFaults(picture: PanelPicture, t: Translate): string 
     const direction = open.find((each) => linkCssClasses(each) !== "");
     if (direction === undefined) return [];
     const isAlike = open.every(
-      (each) => formatLinkConditions(each, t) === formatLinkConditions(direction, t),
+      (each) => formatLinkConditions(each) === formatLinkConditions(direction),
     );
-    return [{ from, to, text: formatLinkConditions(direction, t), isAlike }];
+    return [{ from, to, text: formatLinkConditions(direction), isAlike }];
   });
   const [first] = faulty;
   if (first === undefined) return "";
   const { from, to, text } = first;
   if (faulty.length === 1) {
-    return t("Messages between {0} and {1}: {2}.", nameOf(from), nameOf(to), text);
+    return `Messages between ${nameOf(from)} and ${nameOf(to)}: ${text}.`;
   }
   const isEverywhere =
     faulty.length === pairs.length && faulty.every((each) => each.isAlike && each.text === text);
   return isEverywhere
-    ? t("Messages on all links: {0}.", text)
-    : t("Messages on {0} links are late or lost.", faulty.length);
+    ? `Messages on all links: ${text}.`
+    : `Messages on ${faulty.length} links are late or lost.`;
 }
 
 /** Says how cut links keep a leader from committing; empty if they do not. */
-export function describeIsolatedLeader(
-  leader: NodePicture,
-  picture: PanelPicture,
-  t: Translate,
-): string {
+export function describeIsolatedLeader(leader: NodePicture, picture: PanelPicture): string {
   const isolation = isolationOf(leader, picture);
   if (isolation === undefined) return "";
   const nameOf = nodeNameLookup(picture);
   const name = nameOf(leader.id);
-  if (isolation.kind === "reachesTooFew") return t("Too few voters can answer {0}.", name);
-  const others = namesOrCount(isolation.others.map(nameOf), t);
-  return others === "" ? t("{0} is cut off.", name) : t("{0} is cut off with {1}.", name, others);
+  if (isolation.kind === "reachesTooFew") return `Too few voters can answer ${name}.`;
+  const others = namesOrCount(isolation.others.map(nameOf));
+  return others === "" ? `${name} is cut off.` : `${name} is cut off with ${others}.`;
 }
 
 /** The running nodes that can answer a node, including itself. */
@@ -131,50 +126,41 @@ export function canLeaderCommit(leader: NodePicture, picture: PanelPicture): boo
 }
 
 /** Names the voters whose newer term keeps the leader from a majority; empty if the reason is another. */
-export function describeNewerTerms(
-  leader: NodePicture,
-  picture: PanelPicture,
-  t: Translate,
-): string {
+export function describeNewerTerms(leader: NodePicture, picture: PanelPicture): string {
   const inReach = nodesInReach(leader, picture);
   if (!areQuorum(inReach, picture) || canLeaderCommit(leader, picture)) return "";
   const nameOf = nodeNameLookup(picture);
   const names = inReach
     .filter(({ currentTerm }) => currentTerm > leader.currentTerm)
     .map(({ id }) => nameOf(id));
-  return t("A newer term has begun on {0}.", namesOrCount(names, t));
+  return `A newer term has begun on ${namesOrCount(names)}.`;
 }
 
 /** Says what further crashes would do. */
-export function describeCrashTolerance(
-  picture: PanelPicture,
-  t: Translate,
-): readonly HeadlineNote[] {
+export function describeCrashTolerance(picture: PanelPicture): readonly HeadlineNote[] {
   const spare = tolerableFailures(picture, configurationOf(picture));
-  if (spare < 0) return noteOf("noMajority", t("Without a majority, nothing can be committed."));
+  if (spare < 0) return noteOf("noMajority", "Without a majority, nothing can be committed.");
   const isUneven = picture.cutLinks.length > cutsBetweenSides(picture);
   const crashes = isUneven ? Number(survivesAnyCrash(picture)) : spare;
   const isOneDown = picture.nodes.some(({ life }) => life !== "running");
   if (crashes === 0) {
     return noteOf(
       "fragile",
-      isOneDown ? t("One more crash can stop all commits.") : t("One crash can stop all commits."),
+      isOneDown ? "One more crash can stop all commits." : "One crash can stop all commits.",
     );
   }
   // `survivesAnyCrash` tries only one crash.
   if (isUneven && tolerableFailures({ ...picture, cutLinks: [] }, configurationOf(picture)) > 1)
-    return noteOf("survives", t("The cluster can survive at least 1 crash."));
-  return noteOf("survives", survivalText(crashes, isOneDown, t));
+    return noteOf("survives", "The cluster can survive at least 1 crash.");
+  return noteOf("survives", survivalText(crashes, isOneDown));
 }
 
-function survivalText(crashes: number, isOneDown: boolean, t: Translate): string {
+function survivalText(crashes: number, isOneDown: boolean): string {
   if (crashes === 1)
-    return isOneDown
-      ? t("The cluster can survive 1 more crash.")
-      : t("The cluster can survive 1 crash.");
+    return isOneDown ? "The cluster can survive 1 more crash." : "The cluster can survive 1 crash.";
   return isOneDown
-    ? t("The cluster can survive {0} more crashes.", crashes)
-    : t("The cluster can survive {0} crashes.", crashes);
+    ? `The cluster can survive ${crashes} more crashes.`
+    : `The cluster can survive ${crashes} crashes.`;
 }
 
 function cutsBetweenSides(picture: PanelPicture): number {

@@ -1,6 +1,5 @@
 import { unreachable, type NodeId } from "../../../raft/index.ts";
 import { isOfOwnNodes, type NodePicture, type PanelPicture } from "../protocol/protocol.ts";
-import type { Translate } from "../../wording/index.ts";
 import { blameCertaintyOf } from "./shown-diagnosis.ts";
 import { missingLogText, loggedIndexes, loggedRoleText } from "./logged-node.ts";
 import {
@@ -117,81 +116,75 @@ export function remainingTimer(
 }
 
 /** Says why a node does not run. */
-export function downNodeText({ life, isScriptEnd }: NodePicture, t: Translate): string {
-  if (life === "failed") return t("failed");
-  return isScriptEnd === true ? t("script ended") : t("crashed");
+export function downNodeText({ life, isScriptEnd }: NodePicture): string {
+  if (life === "failed") return "failed";
+  return isScriptEnd === true ? "script ended" : "crashed";
 }
 
 /** The word that is true of every node of this source that does not run. */
-export function downLegendText({ about }: PanelPicture["source"], t: Translate): string {
-  if (about?.kind === "logs") return t("stopped");
-  return about?.kind === "ownNodes" && about.wire === "raftos" ? t("down") : t("crashed");
+export function downLegendText({ about }: PanelPicture["source"]): string {
+  if (about?.kind === "logs") return "stopped";
+  return about?.kind === "ownNodes" && about.wire === "raftos" ? "down" : "crashed";
 }
 
 export function shownRoleText(
   node: NodePicture,
   picture: PanelPicture,
-  t: Translate,
   { showsVotes = true } = {},
 ): string {
   if (node.logged !== undefined && !isStaleLeader(node, picture)) {
-    return loggedRoleText(node, node.logged, t);
+    return loggedRoleText(node, node.logged);
   }
-  if (node.life !== "running") return downNodeText(node, t);
-  if (isHanging(node, picture)) return t("hangs");
+  if (node.life !== "running") return downNodeText(node);
+  if (isHanging(node, picture)) return "hangs";
   if (node.role === "candidate") {
     // Between two events of one step, a candidate that has lost has no ballots any more.
-    return showsVotes && node.ballots !== null ? candidateText(node, picture, t) : t("candidate");
+    return showsVotes && node.ballots !== null ? candidateText(node, picture) : "candidate";
   }
   if (node.role === "leader") {
-    return isStaleLeader(node, picture) ? t("stale leader") : t("leader");
+    return isStaleLeader(node, picture) ? "stale leader" : "leader";
   }
   const status = membershipStatusIn(configurationOf(picture), node.id);
   switch (status) {
     case "voter":
-      return t("follower");
+      return "follower";
     case "learner":
-      return t("learner");
+      return "learner";
     case "outside":
-      return t("not a member");
+      return "not a member";
     default:
       return unreachable(status);
   }
 }
 
-function candidateText(node: NodePicture, picture: PanelPicture, t: Translate): string {
+function candidateText(node: NodePicture, picture: PanelPicture): string {
   const [now, old] = voteTallies(node, picture);
   if (!isMajorityKnown(picture)) {
-    return now.counted === 1 ? t("candidate · 1 vote") : t("candidate · {0} votes", now.counted);
+    return now.counted === 1 ? "candidate · 1 vote" : `candidate · ${now.counted} votes`;
   }
   if (old === undefined) {
     return now.counted === 1
-      ? t("candidate · 1 vote, needs {0}", now.needed)
-      : t("candidate · {0} votes, needs {1}", now.counted, now.needed);
+      ? `candidate · 1 vote, needs ${now.needed}`
+      : `candidate · ${now.counted} votes, needs ${now.needed}`;
   }
   const { counted, needed } = old;
-  return t("candidate · {0}/{1} and {2}/{3} votes", now.counted, now.needed, counted, needed);
+  return `candidate · ${now.counted}/${now.needed} and ${counted}/${needed} votes`;
 }
 
 /** The second line of text beside a node. If the node is down, the line tells what is on its disk. */
-export function timerText(
-  node: NodePicture,
-  picture: PanelPicture,
-  time: number,
-  t: Translate,
-): string {
-  if (node.logged !== undefined) return node.logged.isHearsay ? missingLogText(t) : "";
+export function timerText(node: NodePicture, picture: PanelPicture, time: number): string {
+  if (node.logged !== undefined) return node.logged.isHearsay ? missingLogText() : "";
   if (node.life !== "running") {
-    if (node.lastLogIndex === 0) return t("no entries");
+    if (node.lastLogIndex === 0) return "no entries";
     // We do not know what a student's own node has saved.
     return isOfOwnNodes(picture.source)
-      ? t("had log up to {0}", node.lastLogIndex)
-      : t("keeps log up to {0}", node.lastLogIndex);
+      ? `had log up to ${node.lastLogIndex}`
+      : `keeps log up to ${node.lastLogIndex}`;
   }
   const timer = remainingTimer(node, picture, time);
   if (timer === null) return "";
   const left = roundedMillis(timer.millis);
-  return node.role === "leader" ? t("heartbeat in {0}", left) : t("timeout in {0}", left);
+  return node.role === "leader" ? `heartbeat in ${left}` : `timeout in ${left}`;
 }
 
 /** Rounds up to tens of milliseconds, because single milliseconds flicker and cannot be read. */
@@ -204,35 +197,28 @@ export function roundedMillis(millis: number): string {
  * What a screen reader says of a node. A node that is down has lost its commitIndex, so the text
  * leaves it out.
  */
-export function nodeLabel(node: NodePicture, picture: PanelPicture, t: Translate): string {
-  const state = stateLabel(node, picture, t);
+export function nodeLabel(node: NodePicture, picture: PanelPicture): string {
+  const state = stateLabel(node, picture);
   const blame = blameCertaintyOf(node.id, picture);
   if (blame === undefined) return state;
-  return blame === "certain" ? t("{0}, at fault", state) : t("{0}, probably at fault", state);
+  return blame === "certain" ? `${state}, at fault` : `${state}, probably at fault`;
 }
 
-function stateLabel(node: NodePicture, picture: PanelPicture, t: Translate): string {
+function stateLabel(node: NodePicture, picture: PanelPicture): string {
   const name = nodeNameLookup(picture)(node.id);
-  const role = shownRoleText(node, picture, t);
+  const role = shownRoleText(node, picture);
   if (node.logged !== undefined) {
-    const term = isTermKnown(node) ? t("term {0}", node.currentTerm) : t("term unknown");
-    const missing = node.logged.isHearsay ? [t("known only from other nodes' lines")] : [];
-    return [name, role, term, ...loggedIndexes(node.logged, t), ...missing].join(", ");
+    const term = isTermKnown(node) ? `term ${node.currentTerm}` : "term unknown";
+    const missing = node.logged.isHearsay ? ["known only from other nodes' lines"] : [];
+    return [name, role, term, ...loggedIndexes(node.logged), ...missing].join(", ");
   }
   if (node.life !== "running") {
     const { currentTerm, lastLogIndex } = node;
     return isOfOwnNodes(picture.source)
-      ? t("{0}, {1}, last seen: term {2}, log up to {3}", name, role, currentTerm, lastLogIndex)
-      : t("{0}, {1}, on disk: term {2}, log up to {3}", name, role, currentTerm, lastLogIndex);
+      ? `${name}, ${role}, last seen: term ${currentTerm}, log up to ${lastLogIndex}`
+      : `${name}, ${role}, on disk: term ${currentTerm}, log up to ${lastLogIndex}`;
   }
-  return t(
-    "{0}, {1}, term {2}, log up to {3}, committed up to {4}",
-    name,
-    role,
-    node.currentTerm,
-    node.lastLogIndex,
-    node.commitIndex,
-  );
+  return `${name}, ${role}, term ${node.currentTerm}, log up to ${node.lastLogIndex}, committed up to ${node.commitIndex}`;
 }
 
 /** The `data-vscode-context` of an element whose context menu is that of this node. */

@@ -5,7 +5,6 @@ import {
   type Configuration,
   type NodeId,
 } from "../../../raft/index.ts";
-import type { Translate } from "../../wording/index.ts";
 import type { PanelPicture } from "../protocol/protocol.ts";
 import { configurationOf, talliesOf } from "./voting.ts";
 
@@ -54,7 +53,7 @@ export interface LabelledSide extends PartitionSide {
   readonly shortLabel: string;
 }
 
-export function labelledSides(picture: PanelPicture, t: Translate): readonly LabelledSide[] {
+export function labelledSides(picture: PanelPicture): readonly LabelledSide[] {
   const all = picture.members.length;
   const isDown = (node: NodeId) =>
     picture.nodes.some(({ id, life }) => id === node && life !== "running");
@@ -62,10 +61,9 @@ export function labelledSides(picture: PanelPicture, t: Translate): readonly Lab
     const up = nodes.filter((id) => !isDown(id));
     const isMajority = isQuorum(configurationOf(picture), (id) => up.includes(id));
     // "2 of 5 up" would seem to count the running nodes of the whole cluster.
-    const count =
-      up.length === nodes.length ? t("{0} of {1}", up.length, all) : t("{0} up", up.length);
-    const shortLabel = isMajority ? t("majority") : t("minority");
-    return { nodes, isMajority, label: t("{0}: {1}", shortLabel, count), shortLabel };
+    const count = up.length === nodes.length ? `${up.length} of ${all}` : `${up.length} up`;
+    const shortLabel = isMajority ? "majority" : "minority";
+    return { nodes, isMajority, label: `${shortLabel}: ${count}`, shortLabel };
   });
 }
 

@@ -1,4 +1,3 @@
-import type { Translate } from "../../wording/index.ts";
 import { filteredEvents, withEvent } from "./event-filter.ts";
 import type { EventLine, FoldedPrints, PanelPicture, PrintLine } from "../protocol/protocol.ts";
 
@@ -23,6 +22,6 @@ export function printLocation({ file, line }: Pick<PrintLine, "file" | "line">):
 }
 
 /** The tester cannot stop the goroutines of a node that it crashes, so they may go on printing. */
-export function printedAfterCrashText(t: Translate): string {
-  return t("(old goroutine)");
+export function printedAfterCrashText(): string {
+  return "(old goroutine)";
 }

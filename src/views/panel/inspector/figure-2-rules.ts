@@ -1,4 +1,3 @@
-import type { Translate } from "../../wording/index.ts";
 import type { FigureRule } from "../../../trace/index.ts";
 
 export interface FormattedRule {
@@ -14,120 +13,100 @@ export interface RuleGroup {
 }
 
 /** The rules of Figure 2 in our own words, grouped and ordered as in the figure. */
-export function ruleGroups(t: Translate): readonly RuleGroup[] {
+export function ruleGroups(): readonly RuleGroup[] {
   return [
     {
-      title: t("Receivers of RequestVote"),
+      title: "Receivers of RequestVote",
       rules: [
-        of("refuse-old-candidate", "§5.1", t("Reject a candidate from an older term.")),
+        of("refuse-old-candidate", "§5.1", "Reject a candidate from an older term."),
         of(
           "vote-once-and-up-to-date",
           "§5.2, §5.4",
-          t("Vote once per term, and only for a candidate whose log is at least as up-to-date."),
+          "Vote once per term, and only for a candidate whose log is at least as up-to-date.",
         ),
       ],
     },
     {
-      title: t("Receivers of AppendEntries"),
+      title: "Receivers of AppendEntries",
       rules: [
-        of("refuse-old-leader", "§5.1", t("Reject a leader from an older term.")),
+        of("refuse-old-leader", "§5.1", "Reject a leader from an older term."),
         of(
           "previous-entry-matches",
           "§5.3",
-          t(
-            "Reject any request, even a heartbeat, unless the preceding entry matches in index and term.",
-          ),
+          "Reject any request, even a heartbeat, unless the preceding entry matches in index and term.",
         ),
         of(
           "remove-conflicts",
           "§5.3",
-          t("Delete an entry that conflicts with the leader's, and all that follow it."),
+          "Delete an entry that conflicts with the leader's, and all that follow it.",
         ),
-        of("append-missing", "§5.3", t("Append any entries that are not in the log yet.")),
+        of("append-missing", "§5.3", "Append any entries that are not in the log yet."),
         of(
           "follow-commit",
           "§5.3",
-          t("Advance commitIndex to the leader's, but not past the last new entry."),
+          "Advance commitIndex to the leader's, but not past the last new entry.",
         ),
       ],
     },
     {
-      title: t("All nodes"),
+      title: "All nodes",
       rules: [
-        of("apply-committed", "§5.3", t("Apply entries once they are committed.")),
-        of(
-          "adopt-newer-term",
-          "§5.1",
-          t("On seeing a newer term, adopt it and become a follower."),
-        ),
+        of("apply-committed", "§5.3", "Apply entries once they are committed."),
+        of("adopt-newer-term", "§5.1", "On seeing a newer term, adopt it and become a follower."),
       ],
     },
     {
-      title: t("Followers"),
+      title: "Followers",
       rules: [
         of(
           "answer-requests",
           "§5.2",
-          t("Respond to candidates and leaders. Like every node, save term, vote and log first."),
+          "Respond to candidates and leaders. Like every node, save term, vote and log first.",
         ),
         of(
           "stand-on-timeout",
           "§5.2",
-          t(
-            "Become a candidate if the election timeout elapses without hearing from a leader or granting a vote.",
-          ),
+          "Become a candidate if the election timeout elapses without hearing from a leader or granting a vote.",
         ),
       ],
     },
     {
-      title: t("Candidates"),
+      title: "Candidates",
       rules: [
         of(
           "begin-election",
           "§5.2",
-          t(
-            "Start a new term, vote for self, reset the election timer, and request votes from all other nodes. Unlike in §5.1, our nodes do not resend a lost request.",
-          ),
+          "Start a new term, vote for self, reset the election timer, and request votes from all other nodes. Unlike in §5.1, our nodes do not resend a lost request.",
         ),
-        of("win-by-majority", "§5.2", t("Become leader on receiving votes from a majority.")),
-        of("give-way-to-leader", "§5.2", t("Become a follower on hearing from the new leader.")),
-        of("stand-again", "§5.2", t("Start a new election if the election timeout elapses.")),
+        of("win-by-majority", "§5.2", "Become leader on receiving votes from a majority."),
+        of("give-way-to-leader", "§5.2", "Become a follower on hearing from the new leader."),
+        of("stand-again", "§5.2", "Start a new election if the election timeout elapses."),
       ],
     },
     {
-      title: t("Leaders"),
+      title: "Leaders",
       rules: [
-        of(
-          "send-heartbeats",
-          "§5.2",
-          t("Send heartbeats, so that no other node starts an election."),
-        ),
-        of(
-          "take-commands",
-          "§5.3",
-          t("Append each client command, and respond once it is applied."),
-        ),
+        of("send-heartbeats", "§5.2", "Send heartbeats, so that no other node starts an election."),
+        of("take-commands", "§5.3", "Append each client command, and respond once it is applied."),
         of(
           "send-from-next-index",
           "§5.3",
-          t("Send each follower the entries starting at its nextIndex."),
+          "Send each follower the entries starting at its nextIndex.",
         ),
         of(
           "note-agreement",
           "§5.3",
-          t(
-            "Update a follower's nextIndex and matchIndex when it accepts entries. Our leaders raise nextIndex earlier, when they send (pipelining, dissertation §10.2.2).",
-          ),
+          "Update a follower's nextIndex and matchIndex when it accepts entries. Our leaders raise nextIndex earlier, when they send (pipelining, dissertation §10.2.2).",
         ),
         of(
           "go-back-on-refusal",
           "§5.3",
-          t("Decrease nextIndex and retry when a follower rejects entries."),
+          "Decrease nextIndex and retry when a follower rejects entries.",
         ),
         of(
           "commit-own-term",
           "§5.3, §5.4",
-          t("Commit an entry from the current term once a majority has stored it."),
+          "Commit an entry from the current term once a majority has stored it.",
         ),
       ],
     },

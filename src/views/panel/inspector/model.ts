@@ -12,7 +12,6 @@ import {
   type NodePicture,
   type PanelPicture,
 } from "../protocol/protocol.ts";
-import type { Translate } from "../../wording/index.ts";
 import { shownLeaderIn } from "../cluster/voting.ts";
 
 export type InspectorTab = "node" | "entry" | "message" | "findings" | "rules";
@@ -62,11 +61,7 @@ export function hasNodeFiles(source: PanelPicture["source"]): boolean {
  * The buttons that apply to a node now; its menu has the other actions. There are none if the user can only watch, as in
  * a scenario, a saved run, or a run that has failed.
  */
-export function nodeActions(
-  node: NodePicture,
-  picture: PanelPicture,
-  t: Translate,
-): readonly PanelAction[] {
+export function nodeActions(node: NodePicture, picture: PanelPicture): readonly PanelAction[] {
   const { source } = picture;
   if (isWatchOnly(source) || hasDiagnosis(source) || !isLive(source)) return [];
   const others = picture.members.filter(({ id }) => id !== node.id);
@@ -78,11 +73,11 @@ export function nodeActions(
   // Each button keeps its place, so that the next one does not slide under the pointer.
   const actions: readonly PanelAction[] = [
     isUp
-      ? { command: "crashNode", icon: "zap", text: t("Crash"), key: "X", isEnabled: true, target }
+      ? { command: "crashNode", icon: "zap", text: "Crash", key: "X", isEnabled: true, target }
       : {
           command: "restartNode",
           icon: "debug-restart",
-          text: t("Restart"),
+          text: "Restart",
           key: "X",
           isEnabled: true,
           target,
@@ -90,12 +85,12 @@ export function nodeActions(
     {
       command: "isolateNode",
       icon: "circle-slash",
-      text: t("Isolate"),
+      text: "Isolate",
       key: "I",
       isEnabled: !isIsolated,
       target,
     },
-    { command: "submitEntryToNode", icon: "add", text: t("Submit Here"), isEnabled: isUp, target },
+    { command: "submitEntryToNode", icon: "add", text: "Submit Here", isEnabled: isUp, target },
   ];
   return filterAvailableButtons(source, actions);
 }
@@ -118,31 +113,31 @@ export function tabAfterKey(tab: InspectorTab, key: string): InspectorTab | unde
 }
 
 /** What became of a message, in a few words. */
-export function formatMessageStatus(flight: FlightPicture, time: number, t: Translate): string {
+export function formatMessageStatus(flight: FlightPicture, time: number): string {
   const { sent, arrival, end } = flight;
   if (end !== null && end.time <= time) {
-    return endText(flight, end, t);
+    return endText(flight, end);
   }
-  if (time < sent) return t("not sent yet");
-  if (arrival === null) return t("in flight");
+  if (time < sent) return "not sent yet";
+  if (arrival === null) return "in flight";
   const left = Math.max(0, Math.round(arrival - time));
-  return left === 0 ? t("about to arrive") : t("in flight, {0} ms left", left);
+  return left === 0 ? "about to arrive" : `in flight, ${left} ms left`;
 }
 
-function endText({ sent }: FlightPicture, { time, how }: FlightEnd, t: Translate): string {
+function endText({ sent }: FlightPicture, { time, how }: FlightEnd): string {
   switch (how) {
     case "received":
-      return t("received after {0} ms", Math.round(time - sent));
+      return `received after ${Math.round(time - sent)} ms`;
     case "lost":
-      return t("lost in the network");
+      return "lost in the network";
     case "cut":
-      return t("lost: the link is cut");
+      return "lost: the link is cut";
     case "down":
-      return t("lost: the receiver is down");
+      return "lost: the receiver is down";
     case "disconnected":
-      return t("lost: the connection broke");
+      return "lost: the connection broke";
     case "byHand":
-      return t("dropped by hand");
+      return "dropped by hand";
     default:
       return unreachable(how);
   }

@@ -1,4 +1,3 @@
-import type { Translate } from "../../wording/index.ts";
 import type { LogTableColumn, LogTableModel } from "./model.ts";
 
 /** A line along some neighbouring columns, with a text about them. */
@@ -15,19 +14,19 @@ interface BracketLabel {
 }
 
 /** Says below the entries which are committed, and how many copies the others have. */
-export function commitBrackets(model: LogTableModel, t: Translate): readonly Bracket[] {
+export function commitBrackets(model: LogTableModel): readonly Bracket[] {
   const labels = model.columns.map((column, at): BracketLabel | null => {
     if (column.isBroken) {
-      return { kind: "broken", texts: [t("a committed entry was lost"), t("lost")] };
+      return { kind: "broken", texts: ["a committed entry was lost", "lost"] };
     }
     // A plain "committed" must not stand below an entry that is not.
     const hasLoser =
       column.isCommitted && model.rows.some(({ cells }) => cells[at]?.kind === "conflicting");
-    if (column.isDisputed || hasLoser) return { kind: "contested", texts: [t("logs differ"), "≠"] };
+    if (column.isDisputed || hasLoser) return { kind: "contested", texts: ["logs differ", "≠"] };
     if (!column.isCommitted) {
-      return column.term === null ? null : { kind: "open", texts: copiesTexts(column, model, t) };
+      return column.term === null ? null : { kind: "open", texts: copiesTexts(column, model) };
     }
-    return { kind: "committed", texts: [t("committed"), "✓"] };
+    return { kind: "committed", texts: ["committed", "✓"] };
   });
   return joinEqual(labels);
 }
@@ -35,11 +34,10 @@ export function commitBrackets(model: LogTableModel, t: Translate): readonly Bra
 function copiesTexts(
   { copies, isWaiting }: LogTableColumn,
   { count, isLogged }: LogTableModel,
-  t: Translate,
 ): readonly string[] {
-  if (isLogged) return [t("seen on {0}", copies)];
-  const texts = [t("{0} of {1}", copies, count), `${copies}/${count}`];
-  return isWaiting ? [t("{0} of {1}, but of an old term", copies, count), ...texts] : texts;
+  if (isLogged) return [`seen on ${copies}`];
+  const texts = [`${copies} of ${count}`, `${copies}/${count}`];
+  return isWaiting ? [`${copies} of ${count}, but of an old term`, ...texts] : texts;
 }
 
 function joinEqual(labels: readonly (BracketLabel | null)[]): readonly Bracket[] {

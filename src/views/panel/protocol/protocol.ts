@@ -18,7 +18,7 @@ import type {
   TestSpan,
 } from "../../../run/history/index.ts";
 import type { Member } from "../../../cluster/index.ts";
-import type { CitedSentence, ForecastSentence, Translations } from "../../wording/index.ts";
+import type { CitedSentence, ForecastSentence } from "../../wording/index.ts";
 import type {
   Disturbance,
   FigureRule,
@@ -35,7 +35,7 @@ export type * from "./beat-picture.ts";
 export * from "./commands.ts";
 export * from "./program-pictures.ts";
 export * from "./source-info.ts";
-export type { Could, Translations };
+export type { Could };
 
 // The messages between the panel, which is a web page, and the extension host. All of them are
 // plain JSON. The host decodes each request from `unknown`: see decode-request.ts.
@@ -61,7 +61,6 @@ export type PanelUpdate =
       readonly hadOwnNodes?: boolean;
       /** True if the folder has the files of a cluster that can be continued. */
       readonly hasStoredCluster?: boolean;
-      readonly strings: Translations;
     })
   /** The whole picture, sent at the start and whenever the panel becomes visible again. */
   | {
@@ -69,7 +68,6 @@ export type PanelUpdate =
       /** The id of the run. What the page remembers belongs to one run. */
       readonly run: string;
       readonly picture: PanelPicture;
-      readonly strings: Translations;
       /** The page must select this. If missing, the page decides. */
       readonly selection?: Selection;
       /** The user has left Details switched on. */

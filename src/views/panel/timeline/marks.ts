@@ -1,5 +1,4 @@
 import type { MarkPicture, MarkPictureKind, PanelPicture } from "../protocol/protocol.ts";
-import type { Translate } from "../../wording/index.ts";
 import { momentTime } from "../cluster/moment-time.ts";
 
 /** If there is no room for all marks, the kinds that come first in this list are kept. */
@@ -59,13 +58,13 @@ export function thinOutMarks(
  * Marks for the branches that continue from the shown run. If the shown run is a branch itself, its
  * beginning is marked too.
  */
-export function branchMarks(runs: PanelPicture["runs"], t: Translate): readonly MarkPicture[] {
+export function branchMarks(runs: PanelPicture["runs"]): readonly MarkPicture[] {
   const shown = runs.find(({ isShown }) => isShown);
   return runs.flatMap(({ name, from }): readonly MarkPicture[] => {
     if (from === null || shown === undefined) return [];
     const isBeginning = shown.name === name;
     if (from.id !== shown.id && !isBeginning) return [];
-    const text = isBeginning ? t("{0} begins here", name) : t("{0} branches off here", name);
+    const text = isBeginning ? `${name} begins here` : `${name} branches off here`;
     return [{ kind: "branch", time: from.time, seq: from.seq, text }];
   });
 }

@@ -1,4 +1,3 @@
-import type { Translate } from "../../wording/index.ts";
 import { isMomentKept, nodeAtFault, shownDiagnosis } from "../cluster/shown-diagnosis.ts";
 import type { PanelPicture, Selection } from "../protocol/protocol.ts";
 
@@ -12,17 +11,17 @@ export interface BackAction {
   readonly longestText: string;
 }
 
-export function backAction(picture: PanelPicture, t: Translate): BackAction | undefined {
+export function backAction(picture: PanelPicture): BackAction | undefined {
   const diagnosis = shownDiagnosis(picture);
   if (diagnosis === undefined || !isMomentKept(diagnosis.seq, picture)) return undefined;
   const { seq, cause } = diagnosis;
   const isThere = picture.clock.seq === seq;
   const [there, away] =
     cause === null
-      ? [t("At the failure"), t("Back to the failure")]
+      ? ["At the failure", "Back to the failure"]
       : cause.isHint
-        ? [t("At the likely fault"), t("Back to the likely fault")]
-        : [t("At the fault"), t("Back to the fault")];
+        ? ["At the likely fault", "Back to the likely fault"]
+        : ["At the fault", "Back to the fault"];
   const node = nodeAtFault(cause, picture);
   return { seq, node, text: isThere ? there : away, isThere, longestText: away };
 }

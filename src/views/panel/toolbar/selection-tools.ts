@@ -1,4 +1,3 @@
-import type { Translate } from "../../wording/index.ts";
 import { linkFaultActions, messageFaultActions } from "../cluster/fault-actions.ts";
 import { nodeNameLookup } from "../cluster/node-status.ts";
 import type { PanelAction } from "../cluster/panel-action.ts";
@@ -18,29 +17,24 @@ export interface SelectionTools {
 export function selectionTools(
   selection: Selection | null,
   picture: PanelPicture,
-  t: Translate,
 ): SelectionTools | undefined {
-  const tools = toolsOf(selection, picture, t);
+  const tools = toolsOf(selection, picture);
   return tools?.actions.length === 0 ? undefined : tools;
 }
 
-function toolsOf(
-  selection: Selection | null,
-  picture: PanelPicture,
-  t: Translate,
-): SelectionTools | undefined {
+function toolsOf(selection: Selection | null, picture: PanelPicture): SelectionTools | undefined {
   const nameOf = nodeNameLookup(picture);
   if (selection?.kind === "node") {
     const node = picture.nodes.find(({ id }) => id === selection.node);
-    return node && { name: nameOf(node.id), actions: nodeActions(node, picture, t), node };
+    return node && { name: nameOf(node.id), actions: nodeActions(node, picture), node };
   }
   if (selection?.kind === "link") {
     const name = `${nameOf(selection.from)} – ${nameOf(selection.to)}`;
-    return { name, actions: linkFaultActions(selection, picture, nameOf, t) };
+    return { name, actions: linkFaultActions(selection, picture, nameOf) };
   }
   const { detail, clock } = picture;
   if (selection?.kind !== "message" || detail?.kind !== "message") return undefined;
-  const actions = messageFaultActions(detail.flight, picture, clock.time, t);
+  const actions = messageFaultActions(detail.flight, picture, clock.time);
   // Nothing can be done to a message that has ended.
-  return actions.some(({ isEnabled }) => isEnabled) ? { name: t("message"), actions } : undefined;
+  return actions.some(({ isEnabled }) => isEnabled) ? { name: "message", actions } : undefined;
 }

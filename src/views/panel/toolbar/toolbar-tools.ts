@@ -1,4 +1,3 @@
-import type { Translate } from "../../wording/index.ts";
 import { hasNodeFiles } from "../inspector/model.ts";
 import { filterAvailableButtons, startClusterCommand } from "../cluster/available-commands.ts";
 import {
@@ -55,7 +54,6 @@ export function toolsOf(
   picture: PanelPicture,
   selection: Selection | null,
   selected: SelectionTools | undefined,
-  t: Translate,
 ): Tools {
   const { source, nodes, cutLinks, disturbances } = picture;
   const node = nodes.find(({ id }) => selection?.kind === "node" && id === selection.node);
@@ -63,7 +61,7 @@ export function toolsOf(
   const hasCluster = !isWatchOnly(source);
   const hasFault =
     cutLinks.length > 0 || disturbances.some(({ delay, loss }) => delay.max > 0 || loss > 0);
-  const stop = hidesOwnCluster(source) ? t("Stop the Simulation") : t("Stop the Cluster");
+  const stop = hidesOwnCluster(source) ? "Stop the Simulation" : "Stop the Cluster";
   return {
     selection: (selected?.actions ?? []).map(({ text, key = "", ...action }) => ({
       ...action,
@@ -73,65 +71,65 @@ export function toolsOf(
     })),
     hasOwnMenu: selected?.node !== undefined,
     ...(hasFault &&
-      isLive(source) && { heal: tool("healEverything", "link", t("Heal"), { key: "Shift+H" }) }),
-    cluster: filterAvailableButtons(source, hasCluster ? clusterTools(picture, node, t) : []),
-    time: filterAvailableButtons(source, timeTools(picture, t)),
-    bookmarks: filterAvailableButtons(source, bookmarkTools(picture, t)),
+      isLive(source) && { heal: tool("healEverything", "link", "Heal", { key: "Shift+H" }) }),
+    cluster: filterAvailableButtons(source, hasCluster ? clusterTools(picture, node) : []),
+    time: filterAvailableButtons(source, timeTools(picture)),
+    bookmarks: filterAvailableButtons(source, bookmarkTools(picture)),
     files: filterAvailableButtons(source, [
-      ...(canBeDebugged(source) ? [debug(picture, t)] : []),
-      ...(hasNodeFiles(source) && !hidesOwnCluster(source) ? fileTools(node, t) : []),
-      ...(isLogPlayback(source) ? [] : [nodeOutput(t)]),
-      report(picture, t),
+      ...(canBeDebugged(source) ? [debug(picture)] : []),
+      ...(hasNodeFiles(source) && !hidesOwnCluster(source) ? fileTools(node) : []),
+      ...(isLogPlayback(source) ? [] : [nodeOutput()]),
+      report(picture),
     ]),
     run: filterAvailableButtons(source, [
-      tool("checkCluster", "checklist", t("Check Cluster Now"), {
+      tool("checkCluster", "checklist", "Check Cluster Now", {
         key: "K",
         isEnabled: isLive(source),
       }),
-      tool("saveRun", "save", t("Save Run…")),
-      tool("exportPicture", "file-media", t("Export Picture…")),
+      tool("saveRun", "save", "Save Run…"),
+      tool("exportPicture", "file-media", "Export Picture…"),
       ...(hasNodeFiles(source) && isLive(source)
-        ? [tool("startCluster", "discard", t("Start Over…"), { target: { isAgain: true } })]
+        ? [tool("startCluster", "discard", "Start Over…", { target: { isAgain: true } })]
         : []),
       tool("stopCluster", "debug-stop", stop, { isEnabled: isLive(source) }),
     ]),
   };
 }
 
-function timeTools({ clock, source }: PanelPicture, t: Translate): readonly Tool[] {
+function timeTools({ clock, source }: PanelPicture): readonly Tool[] {
   const isPast = clock.position === "past";
   const isPlayed = isWatchOnly(source);
   const isPaused = isLive(source) && (source.state === "paused" || source.isStepping === true);
   const hasPast = clock.seq > 0;
-  const { icon, title, label, target } = playing({ clock, source }, t);
+  const { icon, title, label, target } = playing({ clock, source });
   // The clocks of another program cannot be stopped or slowed down. Only its past is played.
   const hasClock = isPlayed || (source.isObserved ? isPast : isLive(source));
   return [
-    tool("previousEvent", "debug-reverse-continue", t("Go to the Previous Major Event"), {
+    tool("previousEvent", "debug-reverse-continue", "Go to the Previous Major Event", {
       key: "Shift+E",
       isEnabled: hasPast,
-      label: t("Previous"),
+      label: "Previous",
     }),
-    tool("stepBack", "debug-step-back", t("Step Back"), {
+    tool("stepBack", "debug-step-back", "Step Back", {
       key: ",",
       isEnabled: hasPast,
-      label: t("Step Back"),
+      label: "Step Back",
     }),
-    tool("stepForward", "debug-step-over", t("Step Forward"), {
+    tool("stepForward", "debug-step-over", "Step Forward", {
       key: ".",
       isEnabled: isPast || isPaused,
-      label: t("Step"),
+      label: "Step",
     }),
-    tool("nextEvent", "debug-continue", t("Go to the Next Major Event"), {
+    tool("nextEvent", "debug-continue", "Go to the Next Major Event", {
       key: "E",
       isEnabled: isPast,
-      label: t("Next"),
+      label: "Next",
     }),
     // We cannot run the nodes of a recording, so a recording has no branches.
-    tool("goOnFromHere", "git-branch", t("Branch From Here"), {
+    tool("goOnFromHere", "git-branch", "Branch From Here", {
       key: "H",
       isEnabled: !source.isObserved,
-      ...(!source.isObserved && { label: t("Branch") }),
+      ...(!source.isObserved && { label: "Branch" }),
     }),
     tool("playOrPause", icon, title, {
       key: "Space",
@@ -139,55 +137,41 @@ function timeTools({ clock, source }: PanelPicture, t: Translate): readonly Tool
       label,
       target,
     }),
-    tool("setSpeed", "dashboard", t("Set Speed…"), {
+    tool("setSpeed", "dashboard", "Set Speed…", {
       key: "S",
       isEnabled: hasClock,
       label: `${Number(clock.speed.toPrecision(2))}×`,
     }),
-    tool(
-      "goLive",
-      "broadcast",
-      isRunInProgress(source) ? t("Return to Live") : t("Go to the End"),
-      {
-        key: "L",
-        isEnabled: isPast,
-      },
-    ),
-    tool("runUntil", "target", t("Run Until…"), { key: "U" }),
+    tool("goLive", "broadcast", isRunInProgress(source) ? "Return to Live" : "Go to the End", {
+      key: "L",
+      isEnabled: isPast,
+    }),
+    tool("runUntil", "target", "Run Until…", { key: "U" }),
   ];
 }
 
-function playing({ clock, source }: Pick<PanelPicture, "clock" | "source">, t: Translate) {
-  const play = { icon: "play", label: t("Play"), title: t("Play"), target: { plays: true } };
-  const pause = {
-    icon: "debug-pause",
-    label: t("Pause"),
-    title: t("Pause"),
-    target: { plays: false },
-  };
+function playing({ clock, source }: Pick<PanelPicture, "clock" | "source">) {
+  const play = { icon: "play", label: "Play", title: "Play", target: { plays: true } };
+  const pause = { icon: "debug-pause", label: "Pause", title: "Pause", target: { plays: false } };
   if (clock.position === "past" || isWatchOnly(source)) return clock.runs ? pause : play;
   if (source.isObserved || !isRunInProgress(source)) return play;
   return source.state === "paused"
-    ? { ...play, label: t("Resume"), title: t("Resume the Cluster") }
-    : { ...pause, title: t("Pause the Cluster") };
+    ? { ...play, label: "Resume", title: "Resume the Cluster" }
+    : { ...pause, title: "Pause the Cluster" };
 }
 
-function bookmarkTools({ bookmarks }: PanelPicture, t: Translate): readonly Tool[] {
-  const add = tool("addBookmark", "bookmark", t("Set Bookmark…"), { key: "M" });
+function bookmarkTools({ bookmarks }: PanelPicture): readonly Tool[] {
+  const add = tool("addBookmark", "bookmark", "Set Bookmark…", { key: "M" });
   if (bookmarks.length === 0) return [add];
   return [
     add,
-    tool("nextBookmark", "arrow-right", t("Go to the Next Bookmark"), { key: "J" }),
-    tool("previousBookmark", "arrow-left", t("Go to the Previous Bookmark"), { key: "Shift+J" }),
-    tool("goToBookmark", "list-unordered", t("Go to Bookmark…")),
+    tool("nextBookmark", "arrow-right", "Go to the Next Bookmark", { key: "J" }),
+    tool("previousBookmark", "arrow-left", "Go to the Previous Bookmark", { key: "Shift+J" }),
+    tool("goToBookmark", "list-unordered", "Go to Bookmark…"),
   ];
 }
 
-function clusterTools(
-  picture: PanelPicture,
-  node: NodePicture | undefined,
-  t: Translate,
-): readonly Tool[] {
+function clusterTools(picture: PanelPicture, node: NodePicture | undefined): readonly Tool[] {
   const { source, nodes } = picture;
   const nameOf = nodeNameLookup(picture);
   // A button asks for its node, unless there is no choice. Then it names the node.
@@ -196,84 +180,81 @@ function clusterTools(
   const down = only(nodes.filter(({ life }) => life !== "running"));
   const canAct = isLive(source);
   const hasUp = canAct && nodes.some(({ life }) => life === "running");
-  const submit = tool("submitEntry", "add", t("Submit Entry"), {
+  const submit = tool("submitEntry", "add", "Submit Entry", {
     key: "C",
     isEnabled: hasUp,
-    label: t("Submit"),
+    label: "Submit",
   });
   return [
-    ...(canAct ? [submit] : hidesOwnCluster(source) ? [] : [start(source, t)]),
-    tool("crashNode", "zap", t("Crash Node"), {
+    ...(canAct ? [submit] : hidesOwnCluster(source) ? [] : [start(source)]),
+    tool("crashNode", "zap", "Crash Node", {
       key: "X",
       isEnabled: hasUp,
       ...of(up),
-      label: up === undefined ? t("Crash…") : t("Crash {0}", nameOf(up.id)),
+      label: up === undefined ? "Crash…" : `Crash ${nameOf(up.id)}`,
     }),
-    tool("restartNode", "debug-restart", t("Restart Node"), {
+    tool("restartNode", "debug-restart", "Restart Node", {
       key: "X",
       isEnabled: canAct && nodes.some(({ life }) => life !== "running"),
       ...of(down),
-      label: down === undefined ? t("Restart…") : t("Restart {0}", nameOf(down.id)),
+      label: down === undefined ? "Restart…" : `Restart ${nameOf(down.id)}`,
     }),
-    tool("partition", "split-horizontal", t("Partition Network…"), {
+    tool("partition", "split-horizontal", "Partition Network…", {
       key: "P",
       isEnabled: canAct && nodes.length > 1,
-      label: t("Partition…"),
+      label: "Partition…",
     }),
-    ...(isOfOwnNodes(source) ? [faultSeries(canAct, t)] : []),
-    tool("timeOutNode", "bell", t("Force Election Timeout"), {
+    ...(isOfOwnNodes(source) ? [faultSeries(canAct)] : []),
+    tool("timeOutNode", "bell", "Force Election Timeout", {
       key: "T",
       isEnabled: hasUp,
       ...of(node),
     }),
-    tool("readValue", "eye", t("Read Value…"), { isEnabled: hasUp, ...of(node) }),
-    tool("addNode", "server-environment", t("Add Node"), { isEnabled: hasUp }),
+    tool("readValue", "eye", "Read Value…", { isEnabled: hasUp, ...of(node) }),
+    tool("addNode", "server-environment", "Add Node", { isEnabled: hasUp }),
   ];
 }
 
-function faultSeries(isEnabled: boolean, t: Translate): Tool {
-  const label = t("Test with Faults");
+function faultSeries(isEnabled: boolean): Tool {
+  const label = "Test with Faults";
   return tool("runFaultSeries", "beaker", label, { isEnabled, label });
 }
 
-function nodeOutput(t: Translate): Tool {
-  return tool("followAccounts", "output", t("Show Node Output"), {
-    key: "F",
-    label: t("Node Output"),
-  });
+function nodeOutput(): Tool {
+  return tool("followAccounts", "output", "Show Node Output", { key: "F", label: "Node Output" });
 }
 
-function debug({ clock }: PanelPicture, t: Translate): Tool {
-  return tool("debugMoment", "debug-alt", t("Debug the Moment That Is Shown"), {
+function debug({ clock }: PanelPicture): Tool {
+  return tool("debugMoment", "debug-alt", "Debug the Moment That Is Shown", {
     isEnabled: clock.seq > 0,
-    label: t("Debug"),
+    label: "Debug",
   });
 }
 
 /** Below a diagnosis, the way back to its moment needs the room of this button. */
-function report({ source }: PanelPicture, t: Translate): Tool {
-  const button = hasDiagnosis(source) ? {} : { label: t("Report") };
-  return tool("writeReport", "notebook", t("Write Lab Report"), button);
+function report({ source }: PanelPicture): Tool {
+  const button = hasDiagnosis(source) ? {} : { label: "Report" };
+  return tool("writeReport", "notebook", "Write Lab Report", button);
 }
 
-function fileTools(node: NodePicture | undefined, t: Translate): readonly Tool[] {
+function fileTools(node: NodePicture | undefined): readonly Tool[] {
   return [
-    tool("openReplicatedLog", "list-ordered", t("Open Replicated Log"), {
+    tool("openReplicatedLog", "list-ordered", "Open Replicated Log", {
       key: "G",
-      label: t("Log Files"),
+      label: "Log Files",
     }),
-    tool("openNodeAccount", "note", t("Open Node Output as a File"), { key: "A", ...of(node) }),
+    tool("openNodeAccount", "note", "Open Node Output as a File", { key: "A", ...of(node) }),
   ];
 }
 
-function start(source: PanelPicture["source"], t: Translate): Tool {
+function start(source: PanelPicture["source"]): Tool {
   if (isOfOwnNodes(source)) {
-    return tool("startOwnNodes", "debug-start", t("Start My Own Nodes Again"), {
+    return tool("startOwnNodes", "debug-start", "Start My Own Nodes Again", {
       target: { isAgain: true },
-      label: t("Start Again"),
+      label: "Start Again",
     });
   }
-  const { command, title } = startClusterCommand(source, t);
+  const { command, title } = startClusterCommand(source);
   return tool(command, "debug-start", title, { label: title });
 }
 

@@ -3,7 +3,6 @@ import { html as template, render, type TemplateResult } from "lit";
 import type { PanelModel } from "../model.ts";
 import { startClusterCommand } from "../cluster/available-commands.ts";
 import { hostSupports, type PanelClosedReason, type PanelCommand } from "../protocol/protocol.ts";
-import { createTranslator, type Translate } from "../../wording/index.ts";
 import { html } from "../drawing/view/html.ts";
 import { circle } from "../drawing/view/shapes.ts";
 import { svg } from "../drawing/view/svg.ts";
@@ -25,55 +24,54 @@ export class ClosedView implements View {
   draw(model: PanelModel): void {
     if (model === this.#drawn) return;
     this.#drawn = model;
-    const t = createTranslator(model.strings);
     const why = model.closedBecause;
-    render(why === null ? null : this.#content(why, model, t), this.element);
+    render(why === null ? null : this.#content(why, model), this.element);
   }
 
-  #content(why: PanelClosedReason, model: PanelModel, t: Translate): TemplateResult {
+  #content(why: PanelClosedReason, model: PanelModel): TemplateResult {
     const { refusal } = model;
     return template`
       <div class="closed-picture">${emptyRing()}</div>
       <div class="closed-words">
-        ${this.#words(why, model, t)}
+        ${this.#words(why, model)}
         ${refusal === null ? null : template`<p class="refusal" role="alert">${refusal}</p>`}
       </div>`;
   }
 
-  #words(why: PanelClosedReason, model: PanelModel, t: Translate): TemplateResult {
+  #words(why: PanelClosedReason, model: PanelModel): TemplateResult {
     const isIdle = why === "noCluster";
     const isOwn = isIdle && model.hadOwnNodes;
     const start = isOwn
-      ? ({ command: "startOwnNodes", title: t("Start My Own Nodes") } as const)
-      : startClusterCommand(model, t);
+      ? ({ command: "startOwnNodes", title: "Start My Own Nodes" } as const)
+      : startClusterCommand(model);
     const isReal = start.command !== "startSimulation";
     const { hasStoredCluster } = model;
     const [title, text] = isOwn
       ? [
-          t("Your nodes are not running in this window"),
-          t("Their last run is kept for the report. If you start them again, a new run begins."),
+          "Your nodes are not running in this window",
+          "Their last run is kept for the report. If you start them again, a new run begins.",
         ]
-      : [titleOf(why, hasStoredCluster, t), textOf(why, hasStoredCluster, isReal, t)];
+      : [titleOf(why, hasStoredCluster), textOf(why, hasStoredCluster, isReal)];
     // Where a real cluster can run, the list Your Lab leads, and offers the tour.
     return template`
       <h1>${title}</h1>
       <p class="muted">${text}</p>
       <div class="buttons" ?hidden=${!isIdle}>
         ${this.#button(start.command, "play", start.title, !isReal)}
-        ${isReal ? null : this.#lessons(model, t)}
-        ${this.#lastRun(model, t)}
+        ${isReal ? null : this.#lessons(model)}
+        ${this.#lastRun(model)}
       </div>`;
   }
 
-  #lessons(model: PanelModel, t: Translate): TemplateResult {
+  #lessons(model: PanelModel): TemplateResult {
     return template`
-      ${this.#button("startTour", "mortar-board", t("Take the Guided Tour"))}
-      ${hostSupports(model, "playScenario") ? this.#button("playScenario", "beaker", t("Play a Lesson")) : null}`;
+      ${this.#button("startTour", "mortar-board", "Take the Guided Tour")}
+      ${hostSupports(model, "playScenario") ? this.#button("playScenario", "beaker", "Play a Lesson") : null}`;
   }
 
-  #lastRun(model: PanelModel, t: Translate): TemplateResult | null {
+  #lastRun(model: PanelModel): TemplateResult | null {
     if (!model.hasLastRun || !hostSupports(model, "openLastRun")) return null;
-    return this.#button("openLastRun", "history", t("Open the Last Run"));
+    return this.#button("openLastRun", "history", "Open the Last Run");
   }
 
   #button(command: PanelCommand, icon: string, title: string, isPrimary = false): TemplateResult {
@@ -84,40 +82,33 @@ export class ClosedView implements View {
   }
 }
 
-function titleOf(why: PanelClosedReason, hasStoredCluster: boolean, t: Translate): string {
+function titleOf(why: PanelClosedReason, hasStoredCluster: boolean): string {
   switch (why) {
     case "noCluster":
       return hasStoredCluster
-        ? t("Your cluster is not running in this window")
-        : t("No cluster in this window yet");
+        ? "Your cluster is not running in this window"
+        : "No cluster in this window yet";
     case "starting":
-      return t("The cluster is starting");
+      return "The cluster is starting";
     case "stopping":
-      return t("The cluster is stopping");
+      return "The cluster is stopping";
     default:
       return unreachable(why);
   }
 }
 
-function textOf(
-  why: PanelClosedReason,
-  hasStoredCluster: boolean,
-  isReal: boolean,
-  t: Translate,
-): string {
+function textOf(why: PanelClosedReason, hasStoredCluster: boolean, isReal: boolean): string {
   switch (why) {
     case "noCluster":
       return hasStoredCluster
-        ? t(
-            "The nodes' files are still there. Start the cluster again, and the nodes continue where they left off.",
-          )
+        ? "The nodes' files are still there. Start the cluster again, and the nodes continue where they left off."
         : isReal
-          ? t("The list Your Lab in the side bar guides you through the lab.")
-          : t("Start one, or take the guided tour first.");
+          ? "The list Your Lab in the side bar guides you through the lab."
+          : "Start one, or take the guided tour first.";
     case "starting":
-      return t("The nodes are reading their files and opening their sockets.");
+      return "The nodes are reading their files and opening their sockets.";
     case "stopping":
-      return t("The nodes are saving their state and closing their sockets.");
+      return "The nodes are saving their state and closing their sockets.";
     default:
       return unreachable(why);
   }

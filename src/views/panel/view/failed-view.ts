@@ -1,5 +1,4 @@
 import type { PanelModel } from "../model.ts";
-import { createTranslator } from "../../wording/index.ts";
 import { html } from "../drawing/view/html.ts";
 
 /** Covers the page if something went wrong in it, so that the page is not just blank or frozen. */
@@ -11,18 +10,17 @@ export class FailedView {
     this.element.hidden = true;
   }
 
-  show(error: unknown, { strings, picture, lacking = picture?.source.lacking }: PanelModel): void {
+  show(error: unknown, { picture, lacking = picture?.source.lacking }: PanelModel): void {
     if (!this.element.hidden) return;
-    const t = createTranslator(strings);
     const detail = error instanceof Error ? (error.stack ?? error.message) : String(error);
     // Only an editor has every command, and only there the panel is a tab that can be closed.
     const advice =
       lacking === undefined
-        ? t("Close it and open it again; the cluster itself is not affected.")
-        : t("Load the page again.");
+        ? "Close it and open it again; the cluster itself is not affected."
+        : "Load the page again.";
     this.element.hidden = false;
     this.element.replaceChildren(
-      html("b", "", t("The panel stopped because of an error.")),
+      html("b", "", "The panel stopped because of an error."),
       html("p", "", advice),
       html("pre", "muted", detail.slice(0, 2000)),
     );

@@ -1,5 +1,4 @@
 import { consumeEvent } from "../drawing/view/roving-tabindex.ts";
-import { createTranslator } from "../../wording/index.ts";
 import { setAttributes } from "../drawing/view/svg.ts";
 import type { Send } from "../drawing/view/view.ts";
 import type { PanelModel } from "../model.ts";
@@ -28,7 +27,7 @@ export class FutureLinks {
   });
   readonly #changes = new MutationObserver(() => this.#collect());
   #reported = "";
-  #model: Pick<PanelModel, "playable" | "strings"> = { playable: [], strings: {} };
+  #model: Pick<PanelModel, "playable"> = { playable: [] };
 
   constructor(headline: HTMLElement, story: HTMLElement, send: Send) {
     const regions = [headline, story];
@@ -87,7 +86,6 @@ export class FutureLinks {
   }
 
   #mark(): void {
-    const t = createTranslator(this.#model.strings);
     for (const element of this.#known) {
       const isLink = this.#model.playable.includes(futureOf(element));
       // A row is a button itself. The keyboard has the same link in the headline, or in the entry's card.
@@ -95,7 +93,7 @@ export class FutureLinks {
       const isClipped = this.#headline.contains(element) && !this.#inSight.has(element);
       setAttributes(element, {
         class: isLink ? "could" : null,
-        title: isLink ? t("Show how, in a simulation") : null,
+        title: isLink ? "Show how, in a simulation" : null,
         role: isButton ? "button" : null,
         tabindex: isButton ? (isClipped ? -1 : 0) : null,
       });

@@ -1,5 +1,4 @@
 import { html, render } from "lit";
-import { createTranslator } from "../../wording/index.ts";
 import { html as element } from "../drawing/view/html.ts";
 import { isolateButtonKeys } from "../drawing/view/roving-tabindex.ts";
 import type { Send, View } from "../drawing/view/view.ts";
@@ -16,19 +15,18 @@ export class HiddenClusterView implements View {
     this.element.addEventListener("keydown", isolateButtonKeys);
   }
 
-  draw({ picture, strings }: PanelModel): void {
+  draw({ picture }: PanelModel): void {
     const cluster = picture?.source.hiddenCluster;
     this.element.toggleAttribute("hidden", cluster === undefined);
     if (cluster === undefined) return;
-    const t = createTranslator(strings);
     const text = cluster.isPaused
-      ? t("These nodes are simulated. Your cluster is paused.")
-      : t("These nodes are simulated. Your cluster is still running.");
+      ? "These nodes are simulated. Your cluster is paused."
+      : "These nodes are simulated. Your cluster is still running.";
     const goBack = () => this.#send({ kind: "showRun", id: cluster.id });
-    this.element.ariaLabel = t("Your cluster");
+    this.element.ariaLabel = "Your cluster";
     render(
       html`<span>${text}</span>
-        <button class="link-button" @click=${goBack}>${t("Back to Your Cluster")}</button>`,
+        <button class="link-button" @click=${goBack}>Back to Your Cluster</button>`,
       this.element,
     );
   }

@@ -1,7 +1,7 @@
 // What other code needs to draw the panel outside its page. A `document` must exist before this
 // file is loaded.
 export { momentTime } from "../cluster/moment-time.ts";
-export { createTranslator, timeText, type Translate } from "../../wording/index.ts";
+export { timeText } from "../../wording/index.ts";
 export { cellWidth, minCellWidth, shortTermText, type TermText } from "../log-table/columns.ts";
 export { applyPanelUpdate, loadingPanelModel, type PanelModel } from "../model.ts";
 export { isLogPlayback, messageWindow } from "../protocol/protocol.ts";

@@ -14,7 +14,6 @@ import { LogTableView } from "../log-table/view/log-table-view.ts";
 import { LegendView } from "../ring/view/legend-view.ts";
 import { RingView } from "../ring/view/ring-view.ts";
 import { setText } from "../drawing/view/svg.ts";
-import { createTranslator } from "../../wording/index.ts";
 import { StatusView } from "../toolbar/view/status-view.ts";
 import { timelineContentSize } from "../timeline/view/dimensions.ts";
 import { TimelineView } from "../timeline/view/timeline-view.ts";
@@ -117,7 +116,7 @@ export class StageView implements View {
     if (model !== this.#model) {
       this.#model = model;
       this.#futureLinks.draw(model);
-      setText(this.#heading, createTranslator(model.strings)("Raft cluster"));
+      setText(this.#heading, "Raft cluster");
       const focus = picture.beat?.focus ?? null;
       for (const [name, region] of Object.entries(this.#regions)) {
         region.classList.toggle("is-pointed-at", name === focus);

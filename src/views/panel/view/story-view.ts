@@ -1,4 +1,3 @@
-import { createTranslator } from "../../wording/index.ts";
 import { codicon, html } from "../drawing/view/html.ts";
 import { isolateButtonKeys } from "../drawing/view/roving-tabindex.ts";
 import { setAttributes } from "../drawing/view/svg.ts";
@@ -45,7 +44,7 @@ export class StoryView implements View {
   draw(model: PanelModel, time: number): void {
     if (this.#layout === null) return;
     const { arrangement, story, canRaiseStory } = this.#layout;
-    const { selection, isSelectionNew, showsDetails, isStoryRaised, strings } = model;
+    const { selection, isSelectionNew, showsDetails, isStoryRaised } = model;
     const hasBoth = arrangement === "columns" || arrangement === "quarters";
     // With Details, the user follows the state of the selection from step to step.
     const staysOpen = story === "none" || (showsDetails && story === "high");
@@ -57,8 +56,7 @@ export class StoryView implements View {
     this.#passFocus(isInRows ? focused : undefined, selection === null);
     this.#toggle.toggleAttribute("hidden", !canRaiseStory);
     this.#isRaised = isStoryRaised;
-    const t = createTranslator(strings);
-    const title = isStoryRaised ? t("Show Less") : t("Show More");
+    const title = isStoryRaised ? "Show Less" : "Show More";
     setAttributes(this.#toggle, {
       title,
       "aria-label": title,

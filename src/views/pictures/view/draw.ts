@@ -1,7 +1,6 @@
 import { unreachable } from "../../../raft/index.ts";
 import {
   applyPanelUpdate,
-  createTranslator,
   loadingPanelModel,
   maxNodesInRing,
   nodeLabel,
@@ -26,14 +25,12 @@ export const drawPicture: PictureRenderer["draw"] = (request) => {
 };
 
 function nodesOf({ opened }: PictureRequest): string {
-  const { picture, strings } = opened;
-  return picture.nodes
-    .map((node) => nodeLabel(node, picture, createTranslator(strings)))
-    .join(". ");
+  const { picture } = opened;
+  return picture.nodes.map((node) => nodeLabel(node, picture)).join(". ");
 }
 
 function sheetOf({ kind, opened, width, span }: PictureRequest): PictureContent {
-  const { picture, strings } = opened;
+  const { picture } = opened;
   // Time stands still in a picture, even if the cluster runs.
   const still = { ...picture, clock: { ...picture.clock, runs: false } };
   const panel = applyPanelUpdate(loadingPanelModel, { ...opened, picture: still });
@@ -50,7 +47,7 @@ function sheetOf({ kind, opened, width, span }: PictureRequest): PictureContent 
     case "logs":
       return logsPicture(model, width);
     case "time":
-      return spaceTimeDiagram(still, createTranslator(strings), width, span);
+      return spaceTimeDiagram(still, width, span);
     default:
       return unreachable(kind);
   }

@@ -11,7 +11,6 @@ import {
   timelineMessagesOf,
   type LanePiece,
   type TimelineLanesContext,
-  type Translate,
 } from "../../panel/view/index.ts";
 
 const size = 10.5;
@@ -33,14 +32,14 @@ interface Note {
  * a candidate gets. In the panel, users see this when they point at a lane. Nobody can point at a
  * picture.
  */
-export function laneNotes(context: TimelineLanesContext, t: Translate): SVGElement {
+export function laneNotes(context: TimelineLanesContext): SVGElement {
   const element = svg("g", {});
   const { picture, shape, window } = context;
   const known = { from: window.from, to: Math.min(window.to, picture.timeline.end + 1) };
   for (const [index, { id }] of picture.nodes.entries()) {
     const pieces = lanePieces(picture.timeline.lanes[id] ?? [], known);
     const y = laneY(shape, index);
-    const notes = notesOf(pieces, context, t);
+    const notes = notesOf(pieces, context);
     for (const [at, { x, above, texts }] of notes.entries()) {
       const room = (notes[at + 1]?.x ?? shape.right + 10) - x - 4;
       const text = texts.find((each) => textWidth(each, `${size}px`) <= room) ?? "";
@@ -71,7 +70,6 @@ export function laneNotes(context: TimelineLanesContext, t: Translate): SVGEleme
 function notesOf(
   pieces: readonly LanePiece[],
   { scale, picture }: TimelineLanesContext,
-  t: Translate,
 ): readonly Note[] {
   const notes: Note[] = [];
   let known = 0;
@@ -82,15 +80,11 @@ function notesOf(
     const isNewTerm = term !== known && term > 0;
     known = term;
     const number = term === 0 && isLogPlayback(picture.source) ? "?" : term;
-    const [long, short] = [t("term {0}", number), `t${number}`];
+    const [long, short] = [`term ${number}`, `t${number}`];
     if (what === "down") {
-      notes.push({
-        x: hasStart ? x + 8 : x,
-        above: near,
-        texts: [downLegendText(picture.source, t)],
-      });
+      notes.push({ x: hasStart ? x + 8 : x, above: near, texts: [downLegendText(picture.source)] });
     } else if (what === "leader" || what === "candidate") {
-      const texts = [`${what === "leader" ? t("leader") : t("candidate")}, ${long}`, long, short];
+      const texts = [`${what === "leader" ? "leader" : "candidate"}, ${long}`, long, short];
       notes.push({ x, above: aboveVotes, texts });
     } else if (isNewTerm) notes.push({ x, above: near, texts: [long, short] });
   }

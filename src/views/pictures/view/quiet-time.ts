@@ -8,7 +8,6 @@ import {
   type TimelineDimensions,
   type TimelineLanesContext,
   type TimeSpan,
-  type Translate,
 } from "../../panel/view/index.ts";
 
 // After a leader has crashed, nothing happens until another node's timeout ends. This quiet time
@@ -94,7 +93,6 @@ export function ticksWithAxisBreak(
 export function axisBreakMark(
   { scale, shape, picture }: TimelineLanesContext,
   quiet: TimeSpan,
-  t: Translate,
 ): SVGElement {
   const middle = (scale.at(quiet.from) + scale.at(quiet.to)) / 2;
   const strokes = picture.nodes.map((_, index) => {
@@ -108,7 +106,7 @@ export function axisBreakMark(
     const y = laneY(shape, index);
     return `M${middle - 7} ${y + 9}L${middle - 1} ${y - 9}L${middle + 7} ${y - 9}L${middle + 1} ${y + 9}Z`;
   });
-  const text = t("{0} later", timeText(quiet.to - quiet.from, 100));
+  const text = `${timeText(quiet.to - quiet.from, 100)} later`;
   return svg(
     "g",
     {},

@@ -18,7 +18,6 @@ import {
   type TimelineLanesContext,
   type TimelineMessage,
   type TimeSpan,
-  type Translate,
 } from "../../panel/view/index.ts";
 import { stoppedSource } from "../../panel/index.ts";
 import type { PictureRequest } from "../picture-renderer.ts";
@@ -46,7 +45,6 @@ const maxDescribed = 40;
 /** What each node was in a part of the run, and the messages between them. */
 export function spaceTimeDiagram(
   picture: Picture,
-  t: Translate,
   width: number,
   span: PictureRequest["span"],
 ): PictureContent {
@@ -83,13 +81,8 @@ export function spaceTimeDiagram(
   // A message that is still on its way at the end of the run is cut off there.
   const last = Math.min(right, scale.at(end));
   const clip = svg("rect", { x: left, width: last - left });
-  const without = {
-    sign: [],
-    signWidth: 0,
-    signHeight: 18,
-    text: t("Messages are not shown."),
-  };
-  const items = [...(hasMessages ? [] : [without]), ...itemsOf(context, last, t)];
+  const without = { sign: [], signWidth: 0, signHeight: 18, text: "Messages are not shown." };
+  const items = [...(hasMessages ? [] : [without]), ...itemsOf(context, last)];
   const legend = legendRows([items], { top: height, width });
   const element = svg(
     "svg",
@@ -97,8 +90,8 @@ export function spaceTimeDiagram(
     hatchPatterns(timelineHatch, 2.4),
     svg("defs", {}, svg("clipPath", { id: "timeline-clip" }, clip)),
     lanes.element,
-    ...(quiet ? [axisBreakMark(context, quiet, t)] : []),
-    laneNotes(context, t),
+    ...(quiet ? [axisBreakMark(context, quiet)] : []),
+    laneNotes(context),
     legend.element,
   );
   return { element, height: height + legend.height, description: describeSpan(picture, window) };
@@ -143,13 +136,13 @@ function shapeOf({ nodes }: Picture, width: number): TimelineDimensions {
 }
 
 /** The legend: only the kinds of messages that appear in this part of the run. */
-function itemsOf(context: TimelineLanesContext, last: number, t: Translate): readonly LegendItem[] {
+function itemsOf(context: TimelineLanesContext, last: number): readonly LegendItem[] {
   const messages = timelineMessagesOf(context).filter(({ start }) => start.x < last - 1);
   const texts = {
-    entries: t("entries"),
-    heartbeat: t("heartbeat"),
-    request: t("vote request"),
-    reply: t("reply"),
+    entries: "entries",
+    heartbeat: "heartbeat",
+    request: "vote request",
+    reply: "reply",
   };
   const found = Object.entries(texts).flatMap(([look, text]) => {
     const message = messages.find((each) => each.look === look && !each.isLost);
@@ -161,16 +154,16 @@ function itemsOf(context: TimelineLanesContext, last: number, t: Translate): rea
   const refused = votes.find(({ flight }) => flight.success === false);
   return [
     ...found,
-    ...(lost === undefined ? [] : [messageItem(lost, t("lost"))]),
-    ...(granted === undefined ? [] : [ballotItem(granted, t("vote"))]),
-    ...(refused === undefined ? [] : [ballotItem(refused, t("vote refused"))]),
-    ...rulesOf(context, t),
+    ...(lost === undefined ? [] : [messageItem(lost, "lost")]),
+    ...(granted === undefined ? [] : [ballotItem(granted, "vote")]),
+    ...(refused === undefined ? [] : [ballotItem(refused, "vote refused")]),
+    ...rulesOf(context),
   ];
 }
 
 /** The legend of the lines through all lanes. These lines mark events that concern all nodes. */
-function rulesOf({ picture, window }: TimelineLanesContext, t: Translate): readonly LegendItem[] {
-  const texts = { cut: t("links cut"), heal: t("links healed"), finding: t("finding") };
+function rulesOf({ picture, window }: TimelineLanesContext): readonly LegendItem[] {
+  const texts = { cut: "links cut", heal: "links healed", finding: "finding" };
   return Object.entries(texts).flatMap(([rule, text]): readonly LegendItem[] => {
     const isShown = picture.timeline.marks.some(
       ({ kind, time }) => kind === rule && time > window.from && time < window.to,

@@ -6,7 +6,6 @@ import type {
   NodeOutputRequest,
   NodeOutputUpdate,
   OutputNodeStatus,
-  Translations,
 } from "../../node-output/index.ts";
 import { paperTiming } from "../../../raft/index.ts";
 import { NodeOutputLines, type NodeOutputLinesOptions } from "./node-output-lines.ts";
@@ -24,8 +23,6 @@ export interface NodeOutputSessionOptions extends Pick<
   readonly lacksPrints?: boolean;
   /** Says which run this is, if it is a simulation. That changes when the user starts a cluster. */
   readonly notice?: () => string | undefined;
-  /** Translations of the page's own texts. */
-  readonly strings?: Translations;
 }
 
 /** The moment that the panel shows. */
@@ -119,9 +116,8 @@ export class NodeOutputSession {
     this.#sent = { from, to };
     const metadata = this.#metadataAt(seq);
     this.#sentMetadataJson = JSON.stringify(metadata);
-    const { strings = {} } = this.#options;
     const [found, before] = [lines.between(from, to), lines.lastBefore(from)];
-    return { kind: "opened", metadata, lines: found, before, strings };
+    return { kind: "opened", metadata, lines: found, before };
   }
 
   #metadataAt(seq: number): NodeOutputMetadata {

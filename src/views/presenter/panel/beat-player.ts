@@ -146,7 +146,7 @@ export class BeatPlayer {
   }
 
   #scene(beat: number): BeatPicture["scene"] {
-    this.#scenes ??= new SceneBuilder(this.#beats, this.#history, this.#format);
+    this.#scenes ??= new SceneBuilder(this.#beats, this.#history);
     const { seq, time } = this.#playhead;
     return this.#scenes.at(Math.min(beat, this.#beats.length - 1), { seq, time }, this.isThere);
   }

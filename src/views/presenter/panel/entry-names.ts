@@ -46,7 +46,7 @@ export function entryNamesIn(
     const text = shortened(command, maxLength);
     if (others.length === 0) return text;
     return others.some(({ term }) => term === entry.term)
-      ? format.t("{0} (term {1}, index {2})", text, entry.term, first)
-      : format.t("{0} (term {1})", text, entry.term);
+      ? `${text} (term ${entry.term}, index ${first})`
+      : `${text} (term ${entry.term})`;
   };
 }

@@ -43,7 +43,6 @@ export function entryTally(
 function lastEntry(episodes: readonly Episode[], context: EpisodeContext): EntryTally["last"] {
   const episode = copyToFollow(commandEpisodes(episodes), context.view);
   if (episode === undefined) return undefined;
-  const { t } = context.format;
   // The headline is about now, and more nodes may have the entry than at its commit.
   const fate = entryFateText({ ...episode, copiesAtCommit: null }, context);
   const committedAt = episode.committedAt?.seq ?? Infinity;
@@ -56,14 +55,14 @@ function lastEntry(episodes: readonly Episode[], context: EpisodeContext): Entry
     ? shortened(shortEntryText(episode.entry, context.format), maxCommandLength)
     : context.entryName(episode, maxCommandLength);
   const text = fate.claims.includes("burstCommitted")
-    ? t("{0}, up to index {1}", fate.text, last)
+    ? `${fate.text}, up to index ${last}`
     : namesIndex
-      ? t("is committed at index {0}", first)
+      ? `is committed at index ${first}`
       : fate.text;
   return {
     claim: "lastEntry",
     command: entryText(episode.entry, context.format).slice(0, maxCommandLength),
-    text: /^\d/.test(name) ? t("The entry {0} {1}.", name, text) : t("{0} {1}.", name, text),
+    text: /^\d/.test(name) ? `The entry ${name} ${text}.` : `${name} ${text}.`,
     isNews,
     row: episode.seq,
     origin: originText(episode, fate, context),
@@ -75,27 +74,27 @@ function lastEntry(episodes: readonly Episode[], context: EpisodeContext): Entry
 function originText(
   { seq, first, committed, entry: { term } }: EntriesEpisode,
   { claims }: RowText,
-  { history, format: { t, nameOf } }: EpisodeContext,
+  { history, format: { nameOf } }: EpisodeContext,
 ): string {
   const isGone =
     claims.includes("lost") || claims.includes("replacedByRetry") || claims.includes("inNoLog");
   const state =
     committed > 0
-      ? t("is committed at index {0}", first)
+      ? `is committed at index ${first}`
       : isGone
-        ? t("is gone from index {0}", first)
-        : t("is uncommitted at index {0}", first);
+        ? `is gone from index ${first}`
+        : `is uncommitted at index ${first}`;
   const creator = history.eventBefore(seq)?.node;
   return creator == null
-    ? t("{0}, which it got in term {1}", state, term)
-    : t("{0}, which it got from {2} in term {1}", state, term, nameOf(creator));
+    ? `${state}, which it got in term ${term}`
+    : `${state}, which it got from ${nameOf(creator)} in term ${term}`;
 }
 
 /** An overwrite is news until something else happens. The sentence about the last entry, with its `row`, tells its own. */
 function overwrittenText(
   episodes: readonly Episode[],
   row: number | undefined,
-  { entryName, format: { t, nameOf } }: EpisodeContext,
+  { entryName, format: { nameOf } }: EpisodeContext,
 ): string | undefined {
   const deletions = episodes
     .slice(episodes.findLastIndex((each) => !isAftermath(each)) + 1)
@@ -111,9 +110,9 @@ function overwrittenText(
   const nodes = deletions
     .filter((each) => each.index === index && each.entry.term === entry.term)
     .map(({ node }) => node);
-  const names = namesOrCount([...new Set(nodes)].toSorted(byMemberOrder).map(nameOf), t);
+  const names = namesOrCount([...new Set(nodes)].toSorted(byMemberOrder).map(nameOf));
   const name = entryName({ entry, first: index }, maxCommandLength);
-  return t("The uncommitted {0} was overwritten on {1}.", name, names);
+  return `The uncommitted ${name} was overwritten on ${names}.`;
 }
 
 /** The client may have sent its last command to two leaders. The copy that the present leader has matters more. */
@@ -170,7 +169,7 @@ function newestMomentOf(episode: Episode): number {
 function unstoredEntry(
   episodes: readonly Episode[],
   note: ClientNote | undefined,
-  { view, format: { t } }: EpisodeContext,
+  { view }: EpisodeContext,
 ): EntryTally["last"] {
   if (note === undefined) return undefined;
   const entries = commandEpisodes(episodes);
@@ -181,7 +180,7 @@ function unstoredEntry(
       ? undefined
       : {
           claim: "notStored",
-          text: t("No leader has accepted {0}, so it is not stored.", name),
+          text: `No leader has accepted ${name}, so it is not stored.`,
           isNews: true,
         };
   // A client also waits to send an entry again. The fate of that entry says more.
@@ -189,7 +188,7 @@ function unstoredEntry(
     ({ entry }) => entry.kind === "command" && entry.command === note.command,
   );
   return note.kind === "waiting" && !isResent && leaderIn(view) === undefined
-    ? { claim: "notAcceptedYet", text: t("No leader has accepted {0} yet.", name), isNews: true }
+    ? { claim: "notAcceptedYet", text: `No leader has accepted ${name} yet.`, isNews: true }
     : undefined;
 }
 

@@ -14,7 +14,6 @@ import type { EventList } from "./event-list.ts";
 import { rowsWithPlans } from "./plan-rows.ts";
 import type { Playhead } from "./playhead.ts";
 import { ChangeTracker } from "./change-tracker.ts";
-import type { Translate } from "../../wording/index.ts";
 
 type EpisodeParts = Pick<PanelPicture, "episodes" | "entryTally">;
 
@@ -99,21 +98,21 @@ export class EpisodeFeed {
   }
 
   #rows(now: Episodes): readonly EpisodeRow[] {
-    const { playhead, events, history, format } = this.#options;
+    const { playhead, events, history } = this.#options;
     const { seq, isPast, isPlaying } = playhead;
     const begun = this.#formatted(now, seq);
     const later = isPast ? this.#laterRows(now) : [];
     const coming = later.filter((row) => row.seq > seq).map((row) => this.#withoutOutcome(row));
     const notes = history.clientNotes
       .filter((note) => note.seq <= seq && note.seq >= (begun[0]?.seq ?? 0))
-      .map((note) => clientNoteRow(note, format));
+      .map((note) => clientNoteRow(note));
     // The live list shows its end, so the rows about now stay in sight there.
     const position = ({ isOngoing, saidAt }: FormattedEpisode) =>
       isOngoing === true && !isPast ? seq + saidAt : saidAt;
     const sorted = [...begun, ...notes, ...coming].toSorted(
       (one, other) => position(one) - position(other) || orderInMoment(one, other),
     );
-    const rows = withEqualRowsMerged(sorted, seq, format.t);
+    const rows = withEqualRowsMerged(sorted, seq);
     const newest = isPast && !isPlaying && seq !== this.#closedAt ? events.newest(seq) : undefined;
     const holding =
       newest === undefined ? [] : rows.filter(({ moments }) => moments.includes(newest));
@@ -149,12 +148,11 @@ export class EpisodeFeed {
   /** A row after the shown moment says nothing about the present, and its entry must not look committed. */
   #withoutOutcome(formatted: FormattedEpisode): FormattedEpisode {
     const { isOngoing, could: _, ...row } = formatted;
-    const { history, format } = this.#options;
-    if (row.entry === undefined)
-      return isOngoing ? { ...row, text: format.t("An election begins") } : row;
+    const { history } = this.#options;
+    if (row.entry === undefined) return isOngoing ? { ...row, text: "An election begins" } : row;
     const entry = { text: row.entry.text, term: row.entry.term, isCommitted: false };
     const submitted = { saidAt: row.seq, time: history.timeAt(row.seq) };
-    return { ...row, ...submitted, entry, text: format.t("is submitted") };
+    return { ...row, ...submitted, entry, text: "is submitted" };
   }
 
   #formatted(episodes: Episodes, seq: number): readonly FormattedEpisode[] {
@@ -186,7 +184,6 @@ function orderInMoment(one: FormattedEpisode, other: FormattedEpisode): number {
 function withEqualRowsMerged(
   rows: readonly FormattedEpisode[],
   seq: number,
-  t: Translate,
 ): readonly FormattedEpisode[] {
   const groups: [FormattedEpisode, ...FormattedEpisode[]][] = [];
   const keyOf = (row: FormattedEpisode) =>
@@ -199,6 +196,6 @@ function withEqualRowsMerged(
   return groups.map((group) => {
     const [first] = group;
     const moments = group.flatMap((row) => row.moments);
-    return { ...first, moments, text: repeatedText(first.text, group.length, t) };
+    return { ...first, moments, text: repeatedText(first.text, group.length) };
   });
 }

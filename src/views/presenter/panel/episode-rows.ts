@@ -39,7 +39,7 @@ import {
   type TraceEvent,
 } from "../../../trace/index.ts";
 import type { EpisodeRow } from "../../panel/index.ts";
-import { attemptText, joinWithAnd, namesOrCount, type Translate } from "../../wording/index.ts";
+import { attemptText, joinWithAnd, namesOrCount } from "../../wording/index.ts";
 import { byMemberOrder, commandText, type FormatContext } from "../../wording/sentences/index.ts";
 import { isDropOnCutLink } from "./drop-on-cut-link.ts";
 import type { EntryNames } from "./entry-names.ts";
@@ -116,30 +116,16 @@ export function episodeRows(
               episode,
               claiming(
                 "gotSnapshot",
-                format.t(
-                  "{0} gets a snapshot up to {1}: the leader compacted its log",
-                  name,
-                  index,
-                ),
+                `${name} gets a snapshot up to ${index}: the leader compacted its log`,
               ),
               "§7",
             ),
           ]
-        : [
-            row(
-              episode,
-              claiming("caughtUp", format.t("{0} catches up to index {1}", name, index)),
-              "§5.3",
-            ),
-          ];
+        : [row(episode, claiming("caughtUp", `${name} catches up to index ${index}`), "§5.3")];
     }
     case "newMembers": {
       const { voters } = episode;
-      const text = format.t(
-        "The change is committed: a majority is {0} of {1} voters",
-        majorityOf(voters),
-        voters,
-      );
+      const text = `The change is committed: a majority is ${majorityOf(voters)} of ${voters} voters`;
       return [row(episode, claiming("newMembers", text), "§6")];
     }
     case "simple": {
@@ -154,67 +140,53 @@ export function episodeRows(
 }
 
 /** The row of something that the user's client did. It has no events to open. */
-export function clientNoteRow(
-  { kind, command, id, seq, time }: ClientNote,
-  { t }: FormatContext,
-): FormattedEpisode {
+export function clientNoteRow({ kind, command, id, seq, time }: ClientNote): FormattedEpisode {
   const what = commandText(command, maxChipLength);
   const texts = {
-    waiting: t("The client waits for a leader, to send {0}", what),
-    notStored: t("{0} was not stored: no leader accepted it", what),
-    unknown: t("The client gives up, and does not know if {0} is stored", what),
+    waiting: `The client waits for a leader, to send ${what}`,
+    notStored: `${what} was not stored: no leader accepted it`,
+    unknown: `The client gives up, and does not know if ${what} is stored`,
   };
   return { seq: -id, saidAt: seq, time, moments: [], text: texts[kind], claims: [], section: "§8" };
 }
 
-function retryText({ node, request }: RetryEpisode, { t, nameOf }: FormatContext): RowText {
+function retryText({ node, request }: RetryEpisode, { nameOf }: FormatContext): RowText {
   const what = commandText(request.command, maxChipLength);
   return request.withheld === "repeated"
     ? claiming(
         "resentToHolder",
-        t("The client resends {0} to {1}, which has it already", what, nameOf(node)),
+        `The client resends ${what} to ${nameOf(node)}, which has it already`,
       )
-    : claiming(
-        "resent",
-        t("The client resends {0} to {1}: it got no confirmation", what, nameOf(node)),
-      );
+    : claiming("resent", `The client resends ${what} to ${nameOf(node)}: it got no confirmation`);
 }
 
-function refusalRowText(
-  { node, why, count }: RefusalEpisode,
-  { t, nameOf }: FormatContext,
-): RowText {
-  const refuses = repeatedText(t("{0} refuses an entry", nameOf(node)), count, t);
+function refusalRowText({ node, why, count }: RefusalEpisode, { nameOf }: FormatContext): RowText {
+  const refuses = repeatedText(`${nameOf(node)} refuses an entry`, count);
   if (why === null) return { text: refuses, claims: [] };
   return why === "wasTransferring"
-    ? claiming("refusesInTransfer", t("{0}: it is handing over its leadership", refuses))
-    : claiming("refusesAsNonLeader", t("{0}: it is not the leader", refuses));
+    ? claiming("refusesInTransfer", `${refuses}: it is handing over its leadership`)
+    : claiming("refusesAsNonLeader", `${refuses}: it is not the leader`);
 }
 
-export function repeatedText(text: string, count: number, t: Translate): string {
-  return count === 1 ? text : t("{0} ({1} times)", text, count);
+export function repeatedText(text: string, count: number): string {
+  return count === 1 ? text : `${text} (${count} times)`;
 }
 
 function deletionText(
   { node, leader, entry, count, mayBeCommitted }: DeletionEpisode,
-  { t, nameOf }: FormatContext,
+  { nameOf }: FormatContext,
 ): RowText {
   const first =
     entry.kind === "command"
       ? commandText(entry.command, maxChipLength)
       : entry.kind === "noOp"
-        ? t("a no-op")
-        : t("a change of members");
-  const what = count === 1 ? first : t("{0} and {1} more", first, count - 1);
-  const named = mayBeCommitted ? what : t("{0} (uncommitted)", what);
+        ? "a no-op"
+        : "a change of members";
+  const what = count === 1 ? first : `${first} and ${count - 1} more`;
+  const named = mayBeCommitted ? what : `${what} (uncommitted)`;
   return claiming(
     "deletes",
-    t(
-      "{0} deletes {1}: it conflicts with the log of leader {2}",
-      nameOf(node),
-      named,
-      nameOf(leader),
-    ),
+    `${nameOf(node)} deletes ${named}: it conflicts with the log of leader ${nameOf(leader)}`,
   );
 }
 
@@ -239,31 +211,29 @@ function ongoing(formatted: FormattedEpisode): FormattedEpisode {
   return { ...formatted, isOngoing: true };
 }
 
-function formatNodeNames(nodes: readonly NodeId[], { nameOf, t }: FormatContext): string {
-  return namesOrCount(nodes.toSorted(byMemberOrder).map(nameOf), t);
+function formatNodeNames(nodes: readonly NodeId[], { nameOf }: FormatContext): string {
+  return namesOrCount(nodes.toSorted(byMemberOrder).map(nameOf));
 }
 
 /** The words after the name of the first entry. */
 export function entryFateText(episode: EntriesEpisode, context: EpisodeContext): RowText {
   const { view, format } = context;
-  const { t } = format;
   const { first, last, committed, copiesAtCommit, committedInTerm, attempt, entry } = episode;
   const pending = findPendingEntries(episode, view);
   if (last > first) return burstText(episode, pending, format);
   if (pending !== undefined) return pendingText(pending, episode, context);
   if (committed === 0) return goneText(episode, context);
-  if (attempt > 1)
-    return claiming("committedOnRetry", t("is committed {0}", attemptText(attempt, t)));
+  if (attempt > 1) return claiming("committedOnRetry", `is committed ${attemptText(attempt)}`);
   if (committedInTerm !== null && committedInTerm > entry.term)
     return claiming(
       "committedAlong",
-      t("is committed along with an entry of term {0}", committedInTerm),
+      `is committed along with an entry of term ${committedInTerm}`,
     );
   return copiesAtCommit === null
-    ? claiming("committed", t("is committed"))
+    ? claiming("committed", "is committed")
     : claiming(
         "committedOnSome",
-        t("is committed on {0} of {1} nodes", copiesAtCommit.count, copiesAtCommit.of),
+        `is committed on ${copiesAtCommit.count} of ${copiesAtCommit.of} nodes`,
       );
 }
 
@@ -273,39 +243,37 @@ function pendingText(
   context: EpisodeContext,
 ): RowText {
   const { view, format } = context;
-  const { t } = format;
   const where = formatNodeNames(holders, format);
   const leader = currentLeaderIn(view);
   const fate = entryFate({ index: first, term: entry.term }, context);
   if (fate.kind === "doomed")
-    return claiming("doomed", t("is stuck on {0}, and can never be committed", where));
+    return claiming("doomed", `is stuck on ${where}, and can never be committed`);
   // Under its own leader, every entry is safe for a moment before its commit.
   const hasOwnLeader = leader?.currentTerm === entry.term;
   if (fate.kind === "safe" && !hasOwnLeader)
-    return claiming("safe", t("is safe: no node can win without it"));
+    return claiming("safe", "is safe: no node can win without it");
   if (fate.kind === "open" && fate.rivals.length > 0 && !hasOwnLeader)
     return lossText(fate.rivals, holders, { index: first, term: entry.term }, context);
-  if (isStuck) return claiming("stuck", t("is stuck on {0}", where));
+  if (isStuck) return claiming("stuck", `is stuck on ${where}`);
   const missing = leader && hasOwnLeader && copiesNeeded(leader, first, holders);
-  if (missing === 1) return claiming("needsCopies", t("is on {0}, and needs 1 more copy", where));
+  if (missing === 1) return claiming("needsCopies", `is on ${where}, and needs 1 more copy`);
   if (missing && missing > 1)
-    return claiming("needsCopies", t("is on {0}, and needs {1} more copies", where, missing));
+    return claiming("needsCopies", `is on ${where}, and needs ${missing} more copies`);
   if (missing === 0 && leader !== undefined && leader.savedIndex >= first)
     return claiming(
       "awaitsReply",
-      t("is on {0}, not committed yet: {1} waits for a reply", where, format.nameOf(leader.id)),
+      `is on ${where}, not committed yet: ${format.nameOf(leader.id)} waits for a reply`,
     );
-  return claiming("uncommitted", t("is on {0}, not committed yet", where));
+  return claiming("uncommitted", `is on ${where}, not committed yet`);
 }
 
 function rivalsText({ rivals, restarts }: WayToWin, format: FormatContext): string {
-  const { t } = format;
   const [who, down] = [formatNodeNames(rivals, format), formatNodeNames(restarts, format)];
-  if (restarts.length === 0) return t("{0} could win without it", who);
-  if (sameNodes(rivals, restarts)) return t("{0} could restart and win without it", who);
+  if (restarts.length === 0) return `${who} could win without it`;
+  if (sameNodes(rivals, restarts)) return `${who} could restart and win without it`;
   return restarts.length === 1
-    ? t("{0} could win without it if {1} restarts", who, down)
-    : t("{0} could win without it if {1} restart", who, down);
+    ? `${who} could win without it if ${down} restarts`
+    : `${who} could win without it if ${down} restart`;
 }
 
 function lossText(
@@ -314,19 +282,18 @@ function lossText(
   entry: EntryId,
   context: EpisodeContext,
 ): RowText {
-  const { view, format } = context;
-  const { t } = format;
+  const { view } = context;
   const { text: how, claims, future } = threatText(rivals, entry, context);
   const could = { text: how, future };
   // A holder votes for a rival only if the rival's last entry has a newer term (Figure 8).
   const configuration = view.nodes.get(rivals[0] ?? "")?.configuration;
   return configuration !== undefined && isQuorum(configuration, (id) => holders.includes(id))
     ? {
-        text: t("is on a majority, but is from an old term: {0}", how),
+        text: `is on a majority, but is from an old term: ${how}`,
         claims: ["oldOnMajority", ...claims],
         could,
       }
-    : { text: t("can be lost: {0}", how), claims, could };
+    : { text: `can be lost: ${how}`, claims, could };
 }
 
 /** A rival that leads a newer term than the entry's needs no further election. */
@@ -335,17 +302,17 @@ function threatText(
   entry: EntryId,
   { view, format }: EpisodeContext,
 ): RowText & Pick<Could, "future"> {
-  const { t, nameOf } = format;
+  const { nameOf } = format;
   const leader = leaderIn(view);
   if (leader !== undefined && leader.currentTerm > entry.term && rivals.includes(leader.id))
     return {
-      ...claiming("canBeOverwritten", t("{0} leads, and could overwrite it", nameOf(leader.id))),
+      ...claiming("canBeOverwritten", `${nameOf(leader.id)} leads, and could overwrite it`),
       future: { kind: "overwrite", leader: leader.id, entry },
     };
   const way = easiestWayToWin(rivals, view);
   const win = rivalsText(way, format);
   return {
-    ...claiming("canBeLost", way.needsHeal ? t("{0} after a heal", win) : win),
+    ...claiming("canBeLost", way.needsHeal ? `${win} after a heal` : win),
     future: { kind: "election", nodes: way.rivals, without: entry },
   };
 }
@@ -379,21 +346,20 @@ function lossOfConfiguration(
 }
 
 function goneText(episode: EntriesEpisode, context: EpisodeContext): RowText {
-  const { t } = context.format;
   const replacement = finalReplacement(episode, context);
   if (replacement?.fate === "neverCommitted")
-    return claiming("lost", t("is lost: it was never committed"));
+    return claiming("lost", "is lost: it was never committed");
   if (replacement?.fate === "resubmitted")
-    return claiming("replacedByRetry", t("is replaced; a newer leader has another copy"));
+    return claiming("replacedByRetry", "is replaced; a newer leader has another copy");
   if (lossOfConfiguration(episode, context) !== undefined)
-    return claiming("lost", t("is lost: it was never committed, so it no longer counts"));
+    return claiming("lost", "is lost: it was never committed, so it no longer counts");
   const down = unsureHolders(episode, context.view).filter(({ life }) => life.kind !== "running");
-  if (down.length === 0) return claiming("inNoLog", t("is in no log"));
+  if (down.length === 0) return claiming("inNoLog", "is in no log");
   const names = formatNodeNames(
     down.map(({ id }) => id),
     context.format,
   );
-  return claiming("mayBeOnDisk", t("may be lost: {0} went down while writing", names));
+  return claiming("mayBeOnDisk", `may be lost: ${names} went down while writing`);
 }
 
 function burstText(
@@ -401,45 +367,40 @@ function burstText(
   pending: PendingEntries | undefined,
   format: FormatContext,
 ): RowText {
-  const { t } = format;
   const { first, last, committed } = episode;
   if (countUncommitted(episode) === 0)
-    return claiming("burstCommitted", t("and {0} more are committed", last - first));
+    return claiming("burstCommitted", `and ${last - first} more are committed`);
   const gone = countUncommitted(episode) - (pending?.count ?? 0);
   const waiting =
     pending?.isStuck === true
-      ? t("stuck on {0}", formatNodeNames(pending.holders, format))
-      : t("not committed yet");
+      ? `stuck on ${formatNodeNames(pending.holders, format)}`
+      : "not committed yet";
   const fates = [
-    { count: committed, fate: t("committed") },
+    { count: committed, fate: "committed" },
     { count: pending?.count ?? 0, fate: waiting },
-    { count: gone, fate: t("deleted") },
+    { count: gone, fate: "deleted" },
   ].filter(({ count }) => count > 0);
   const counts = fates.map(({ count, fate }) =>
-    count === 1 ? t("1 is {0}", fate) : t("{0} are {1}", count, fate),
+    count === 1 ? `1 is ${fate}` : `${count} are ${fate}`,
   );
   return claiming(
     "burstCounts",
     fates.length === 1
-      ? t("and {0} more are {1}", last - first, gone > 0 ? t("deleted") : waiting)
-      : t("and {0} more were submitted: {1}", last - first, joinWithAnd(counts, t)),
+      ? `and ${last - first} more are ${gone > 0 ? "deleted" : waiting}`
+      : `and ${last - first} more were submitted: ${joinWithAnd(counts)}`,
   );
 }
 
-function wonText(
-  { winner, term, winningVotes }: WonElection,
-  { t, nameOf }: FormatContext,
-): RowText {
+function wonText({ winner, term, winningVotes }: WonElection, { nameOf }: FormatContext): RowText {
   return winningVotes !== null && winningVotes > 1
-    ? claiming("won", t("{0} wins term {1} with {2} votes", nameOf(winner), term, winningVotes))
-    : claiming("won", t("{0} wins term {1}", nameOf(winner), term));
+    ? claiming("won", `${nameOf(winner)} wins term ${term} with ${winningVotes} votes`)
+    : claiming("won", `${nameOf(winner)} wins term ${term}`);
 }
 
 function seriesRows(
   series: ElectionSeries,
   { view, format }: EpisodeContext,
 ): readonly FormattedEpisode[] {
-  const { t } = format;
   const open = series.newest.filter((election) => candidatesLeft(election, view).length > 0);
   const failed = series.newest.filter((election) => !open.includes(election));
   const start = series.earlier > 0 ? series : failed[0];
@@ -460,7 +421,7 @@ function seriesRows(
   const text =
     count === 1 && last !== undefined
       ? failedText(last, format)
-      : claiming("severalFailed", t("{0} elections fail", count));
+      : claiming("severalFailed", `${count} elections fail`);
   const obstacles = new Set([
     ...series.earlierObstacles,
     ...failed.map(({ obstacle }) => obstacle),
@@ -472,8 +433,8 @@ function seriesRows(
       : {
           text:
             obstacles.size === 1
-              ? t("{0}: {1}", text.text, obstacleText(obstacle, t))
-              : t("{0}; in the last, {1}", text.text, obstacleText(obstacle, t)),
+              ? `${text.text}: ${obstacleText(obstacle)}`
+              : `${text.text}; in the last, ${obstacleText(obstacle)}`,
           claims: [...text.claims, obstacle],
         };
   return [row({ ...start, moments }, explained, "§5.2", last?.decidedAt), ...rows];
@@ -483,46 +444,45 @@ function seriesRows(
 function failedText({ candidates, term }: TermElection, format: FormatContext): RowText {
   const who = formatNodeNames(candidates, format);
   return candidates.length === 1
-    ? claiming("failed", format.t("{0} fails to win term {1}", who, term))
-    : claiming("failed", format.t("{0} fail to win term {1}", who, term));
+    ? claiming("failed", `${who} fails to win term ${term}`)
+    : claiming("failed", `${who} fail to win term ${term}`);
 }
 
 function openText(election: TermElection, view: ClusterView, format: FormatContext): RowText {
-  const { t } = format;
   const candidates = candidatesLeft(election, view);
   const who = formatNodeNames(candidates, format);
   const text =
     candidates.length === 1
-      ? t("{0} asks for votes in term {1}", who, election.term)
-      : t("{0} ask for votes in term {1}", who, election.term);
+      ? `${who} asks for votes in term ${election.term}`
+      : `${who} ask for votes in term ${election.term}`;
   const obstacle = electionObstacle(election, view);
   // If the election fails, its row gives the obstacle at the last vote. Another reason now would contradict that.
   if (obstacle === null || obstacle !== election.obstacle) return claiming("asks", text);
-  return { text: t("{0}, but {1}", text, obstacleText(obstacle, t)), claims: ["asks", obstacle] };
+  return { text: `${text}, but ${obstacleText(obstacle)}`, claims: ["asks", obstacle] };
 }
 
-function obstacleText(obstacle: ElectionObstacle, t: Translate): string {
+function obstacleText(obstacle: ElectionObstacle): string {
   switch (obstacle) {
     case "noMajorityUp":
-      return t("no majority is up");
+      return "no majority is up";
     case "noMajorityReached":
-      return t("no majority is in reach");
+      return "no majority is in reach";
     case "noConnection":
-      return t("the nodes cannot connect to each other");
+      return "the nodes cannot connect to each other";
     case "removed":
-      return t("the candidate is not a voter for the others");
+      return "the candidate is not a voter for the others";
     case "logBehind":
-      return t("too many voters have a newer log");
+      return "too many voters have a newer log";
     case "termBehind":
-      return t("voters are in a newer term");
+      return "voters are in a newer term";
     case "votesTaken":
-      return t("voters have voted for another node");
+      return "voters have voted for another node";
     case "crashed":
-      return t("the candidate goes down first");
+      return "the candidate goes down first";
     case "overtaken":
-      return t("a newer term begins first");
+      return "a newer term begins first";
     case "splitVote":
-      return t("it is a split vote");
+      return "it is a split vote";
     default:
       return unreachable(obstacle);
   }
@@ -530,16 +490,16 @@ function obstacleText(obstacle: ElectionObstacle, t: Translate): string {
 
 function restartText(
   { node, wasBehind, openVote }: RestartEpisode,
-  { history, format: { t, nameOf } }: EpisodeContext,
+  { history, format: { nameOf } }: EpisodeContext,
 ): RowText {
   const name = nameOf(node);
   if (openVote !== null && !history.isObserved) {
-    const text = t("{0} restarts: its disk has kept its vote for {1}", name, nameOf(openVote));
+    const text = `${name} restarts: its disk has kept its vote for ${nameOf(openVote)}`;
     return claiming("keptVote", text);
   }
   return wasBehind
-    ? claiming("restartedBehind", t("{0} restarts, and is behind", name))
-    : claiming("restarted", t("{0} restarts", name));
+    ? claiming("restartedBehind", `${name} restarts, and is behind`)
+    : claiming("restarted", `${name} restarts`);
 }
 
 function simpleText(
@@ -547,26 +507,23 @@ function simpleText(
   others: readonly TraceEvent[],
   { history, format }: EpisodeContext,
 ): RowText {
-  const { t, nameOf } = format;
+  const { nameOf } = format;
   if (event.kind === "crashed" && isKeptDownOnResume(history, event))
-    return claiming("crashes", t("{0} stays down", nameOf(event.node)));
+    return claiming("crashes", `${nameOf(event.node)} stays down`);
   if (event.kind === "crashed" && event.action !== scriptEndAction && event.midWrite !== true)
-    return claiming("crashes", t("{0} crashes", nameOf(event.node)));
+    return claiming("crashes", `${nameOf(event.node)} crashes`);
   if (
     event.kind === "dropped" &&
     [event, ...others].every((each) => isDropOnCutLink(each, history))
   )
-    return { text: t("The messages on cut links are lost"), claims: [] };
+    return { text: "The messages on cut links are lost", claims: [] };
   const brief = briefText(event, others, format);
   if (brief !== undefined) return { text: brief, claims: [] };
   const { text, claims } = textWithReason(event, history, format) ?? {
     text: eventLineText(event, (id) => history.journey(id)?.message, format),
     claims: [],
   };
-  return {
-    text: others.length === 0 ? text : t("{0} (and {1} more)", text, others.length),
-    claims,
-  };
+  return { text: others.length === 0 ? text : `${text} (and ${others.length} more)`, claims };
 }
 
 /** Undefined if the line of the first event is short enough. */
@@ -575,33 +532,27 @@ function briefText(
   others: readonly TraceEvent[],
   format: FormatContext,
 ): string | undefined {
-  const { t, nameOf } = format;
+  const { nameOf } = format;
   if (event.kind === "started") {
     return others.length === 0
-      ? t("{0} starts", nameOf(event.node))
-      : t("{0} nodes start", others.length + 1);
+      ? `${nameOf(event.node)} starts`
+      : `${others.length + 1} nodes start`;
   }
   if (event.kind === "crashed" && event.action === scriptEndAction)
-    return t("{0} finishes its script", nameOf(event.node));
+    return `${nameOf(event.node)} finishes its script`;
   if (event.kind === "partitioned" && event.groups.length === 2) {
     const [few = [], many = []] = event.groups.toSorted((one, other) => one.length - other.length);
-    return t(
-      "A partition cuts {0} off from {1}",
-      formatNodeNames(few, format),
-      formatNodeNames(many, format),
-    );
+    return `A partition cuts ${formatNodeNames(few, format)} off from ${formatNodeNames(many, format)}`;
   }
   if (event.kind === "dropped" && others.length > 0)
-    return t("{0} messages in flight are dropped", others.length + 1);
+    return `${others.length + 1} messages in flight are dropped`;
   const links = bothWayLinks([event, ...others]);
   const isCut = event.kind === "linkCut";
   if (links.length > 1)
-    return isCut ? t("{0} links are cut", links.length) : t("{0} links are healed", links.length);
+    return isCut ? `${links.length} links are cut` : `${links.length} links are healed`;
   if (links[0] !== undefined) {
     const ends = formatNodeNames(links[0], format);
-    return isCut
-      ? t("The link between {0} is cut", ends)
-      : t("The link between {0} is healed", ends);
+    return isCut ? `The link between ${ends} is cut` : `The link between ${ends} is healed`;
   }
   return undefined;
 }

@@ -36,86 +36,53 @@ export function eventLineText(
     case "dropped": {
       const message = messageOf(event.id);
       if (message === undefined) return eventText(event, format);
-      if (event.action !== undefined)
-        return format.t("{2} from {0} to {1} is dropped", ...messageParts(message, format));
-      return format.t(
-        "{2} from {0} to {1} ({3}) is lost: {4}",
-        ...messageParts(message, format),
-        dropText(causeOfLoss(event), format),
-      );
+      const { from, to, kind, label } = messageParts(message, format);
+      if (event.action !== undefined) return `${kind} from ${from} to ${to} is dropped`;
+      return `${kind} from ${from} to ${to} (${label}) is lost: ${dropText(causeOfLoss(event))}`;
     }
     case "delayed":
     case "duplicated": {
       const message = messageOf(event.id);
       if (message === undefined) return eventText(event, format);
-      return event.kind === "delayed"
-        ? format.t("{2} from {0} to {1} is delayed", ...messageParts(message, format))
-        : format.t("{2} from {0} to {1} is duplicated", ...messageParts(message, format));
+      const { from, to, kind } = messageParts(message, format);
+      return `${kind} from ${from} to ${to} is ${event.kind}`;
     }
     case "received": {
       const message = messageOf(event.id);
       if (message === undefined) return eventText(event, format);
-      return format.t("{1} receives {2} from {0}: {3}", ...messageParts(message, format));
+      const { from, to, kind, label } = messageParts(message, format);
+      return `${to} receives ${kind} from ${from}: ${label}`;
     }
     case "requested": {
       const [request] = event.requests;
       if (event.requests.length !== 1 || request === undefined) return eventText(event, format);
-      return format.t(
-        "{0} receives the command {1}",
-        format.nameOf(event.node),
-        commandText(request.command),
-      );
+      return `${format.nameOf(event.node)} receives the command ${commandText(request.command)}`;
     }
     case "appended": {
       const [entry] = event.entries;
       if (entry === undefined) return eventText(event, format);
       const { node, first } = event;
       const last = first + event.entries.length - 1;
-      if (last > first)
-        return format.t("{0} appends entries {1} to {2}", format.nameOf(node), first, last);
+      if (last > first) return `${format.nameOf(node)} appends entries ${first} to ${last}`;
       if (entry.kind === "noOp") {
-        return format.t(
-          "{0} appends an empty entry (no-op) at index {1}",
-          format.nameOf(node),
-          first,
-        );
+        return `${format.nameOf(node)} appends an empty entry (no-op) at index ${first}`;
       }
       if (isStartEntry(entry, first)) {
-        return format.t(
-          "{0} appends entry {1}, from term {2}",
-          format.nameOf(node),
-          first,
-          entry.term,
-        );
+        return `${format.nameOf(node)} appends entry ${first}, from term ${entry.term}`;
       }
-      return format.t(
-        "{0} appends {1} at index {2}",
-        format.nameOf(node),
-        entryText(entry, format),
-        first,
-      );
+      return `${format.nameOf(node)} appends ${entryText(entry, format)} at index ${first}`;
     }
     case "applied": {
       const [entry] = event.entries;
       if (entry === undefined) return eventText(event, format);
       const last = event.first + event.entries.length - 1;
       if (last > event.first) {
-        return format.t(
-          "{0} applies entries {1} to {2}",
-          format.nameOf(event.node),
-          event.first,
-          last,
-        );
+        return `${format.nameOf(event.node)} applies entries ${event.first} to ${last}`;
       }
       if (isStartEntry(entry, event.first)) {
-        return format.t("{0} applies entry {1}", format.nameOf(event.node), event.first);
+        return `${format.nameOf(event.node)} applies entry ${event.first}`;
       }
-      return format.t(
-        "{0} applies entry {1}: {2}",
-        format.nameOf(event.node),
-        event.first,
-        entryText(entry, format),
-      );
+      return `${format.nameOf(event.node)} applies entry ${event.first}: ${entryText(entry, format)}`;
     }
     case "printed":
       return eventText({ ...event, text: shortened(event.text, quotedLength) }, format);
@@ -123,7 +90,7 @@ export function eventLineText(
       const [[name, value] = ["", null], ...others] = event.changes;
       if (value === null || others.length > 0) return eventText(event, format);
       const node = format.nameOf(event.node);
-      return format.t("{0} sets {1} to {2}", node, name, shortened(value, quotedLength));
+      return `${node} sets ${name} to ${shortened(value, quotedLength)}`;
     }
     default:
       return eventText(event, format);
@@ -131,16 +98,14 @@ export function eventLineText(
 }
 
 function messageLine(message: Message, format: FormatContext): string {
-  return format.t("{0} → {1} {2}: {3}", ...messageParts(message, format));
+  const { from, to, kind, label } = messageParts(message, format);
+  return `${from} → ${to} ${kind}: ${label}`;
 }
 
 /** The sender, the receiver, the kind and the content of a message. */
-function messageParts(
-  message: Message,
-  format: FormatContext,
-): readonly [string, string, string, string] {
+function messageParts(message: Message, format: FormatContext) {
   const { from, to, kind } = message;
-  return [format.nameOf(from), format.nameOf(to), kind, messageLabel(message, format)];
+  return { from: format.nameOf(from), to: format.nameOf(to), kind, label: messageLabel(message) };
 }
 
 export interface EventLook {

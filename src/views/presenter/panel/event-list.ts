@@ -162,12 +162,8 @@ export class EventList {
 
   #textOf(event: TraceEvent): string {
     if (event.kind === "roleChanged" && this.#lacksMajority(event)) {
-      const { t, nameOf } = this.#format;
-      return t(
-        "{0} becomes candidate in term {1}, but no majority is up",
-        nameOf(event.node),
-        event.term,
-      );
+      const { nameOf } = this.#format;
+      return `${nameOf(event.node)} becomes candidate in term ${event.term}, but no majority is up`;
     }
     const links = this.#history.isObserved && areLinkEvents([event]) ? this.#linksUpTo(event) : [];
     return links.length > 1 && areLinkEvents(links)

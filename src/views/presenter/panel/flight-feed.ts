@@ -124,7 +124,7 @@ export function flightPicture(
     ...entryIn(message, format),
     ...(message.kind === "AppendEntriesReply" &&
       message.outcome.success && { matchIndex: message.outcome.matchIndex }),
-    label: messageLabel(message, format),
+    label: messageLabel(message),
     sent,
     arrival,
     end: end === null || end.seq > seq ? null : { time: end.time, how: end.how },
@@ -137,8 +137,8 @@ function entryIn(message: Message, format: FormatContext): Pick<FlightPicture, "
   const entry = entries.findLast(({ kind }) => kind === "command") ?? entries.at(-1);
   if (entry === undefined) return {};
   const index = prevLogIndex + 1 + entries.lastIndexOf(entry);
-  const content = entry.kind === "noOp" ? format.t("no-op") : shortEntryText(entry, format);
-  const text = isStartEntry(entry, index) ? format.t("term {0}", entry.term) : content;
+  const content = entry.kind === "noOp" ? "no-op" : shortEntryText(entry, format);
+  const text = isStartEntry(entry, index) ? `term ${entry.term}` : content;
   const isCommitted = index <= leaderCommit;
   return { entry: { text: shortened(text, maxEntryLength), term: entry.term, isCommitted } };
 }

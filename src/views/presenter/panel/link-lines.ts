@@ -39,6 +39,6 @@ export function formatLinkChanges(links: readonly LinkEvent[], format: FormatCon
   }
   const names = nodes.toSorted().map(format.nameOf).join(", ");
   return first?.kind === "linkCut"
-    ? format.t("The links to and from {0} are cut", names)
-    : format.t("The links to and from {0} are healed", names);
+    ? `The links to and from ${names} are cut`
+    : `The links to and from ${names} are healed`;
 }

@@ -18,50 +18,50 @@ export function nodeCauses(
       changesByCause.set(cause, [...(changesByCause.get(cause) ?? []), change]);
   }
   return [...changesByCause].map(([cause, changes]) => ({
-    name: changes.map((change) => changeText(change, format)).join(", "),
+    name: changes.map((change) => changeText(change)).join(", "),
     text: causeText(cause, history, format),
     seq: cause.seq + 1,
   }));
 }
 
-function changeText(change: NodeChange, { t }: FormatContext): string {
+function changeText(change: NodeChange): string {
   switch (change) {
     case "role":
-      return t("role");
+      return "role";
     case "term":
-      return t("term");
+      return "term";
     case "vote":
-      return t("vote");
+      return "vote";
     case "log":
-      return t("log");
+      return "log";
     case "commitIndex":
-      return t("commit index");
+      return "commit index";
     case "declined":
-      return t("last refused or ignored");
+      return "last refused or ignored";
     default:
       return unreachable(change);
   }
 }
 
-function causeText(cause: TraceEvent, history: History, { t, nameOf }: FormatContext): string {
+function causeText(cause: TraceEvent, history: History, { nameOf }: FormatContext): string {
   const message = cause.kind === "received" ? history.journey(cause.id)?.message : undefined;
-  if (message !== undefined) return t("{0} from {1}", message.kind, nameOf(message.from));
+  if (message !== undefined) return `${message.kind} from ${nameOf(message.from)}`;
   switch (cause.kind) {
     case "received":
-      return t("a message");
+      return "a message";
     case "woke":
-      return t("its timer");
+      return "its timer";
     case "timedOut":
-      return t("a forced timeout");
+      return "a forced timeout";
     case "requested":
-      return t("a client's entry");
+      return "a client's entry";
     case "membershipRequested":
-      return t("a change of members");
+      return "a change of members";
     case "saved":
-      return t("its own write to disk");
+      return "its own write to disk";
     case "started":
-      return t("its restart");
+      return "its restart";
     default:
-      return t("a step of its own");
+      return "a step of its own";
   }
 }

@@ -57,7 +57,7 @@ export function nodePicture(
     id,
     life: life.kind,
     ...(hasScriptEnded(nodeView) && { isScriptEnd: true }),
-    failure: life.kind === "failed" ? failureText(life.failure, format) : null,
+    failure: life.kind === "failed" ? failureText(life.failure) : null,
     role,
     leaderId,
     currentTerm,

@@ -6,23 +6,23 @@ import { logLengthText, roleText } from "../../wording/index.ts";
 /** The values of Figure 2 for a node, as lines of text that the user can paste into a report. */
 export function nodeText(node: NodePicture, format: FormatContext): string {
   if (node.logged !== undefined) {
-    const values = loggedValues(node, node.logged, format.nameOf, format.t);
+    const values = loggedValues(node, node.logged, format.nameOf);
     return [
-      format.t("{0}: {1}", format.nameOf(node.id), loggedRoleText(node, node.logged, format.t)),
-      ...values.map(([name, value]) => `${name.padEnd(12)} ${value ?? format.t("unknown")}`),
+      `${format.nameOf(node.id)}: ${loggedRoleText(node, node.logged)}`,
+      ...values.map(([name, value]) => `${name.padEnd(12)} ${value ?? "unknown"}`),
     ].join("\n");
   }
-  const name = (id: NodeId | null) => (id === null ? format.t("nobody") : format.nameOf(id));
-  const what = node.life === "running" ? roleText(node.role, format.t) : format.t("down");
-  const entries = logLengthText(node.lastLogIndex, node.submitted?.held ?? null, format.t);
+  const name = (id: NodeId | null) => (id === null ? "nobody" : format.nameOf(id));
+  const what = node.life === "running" ? roleText(node.role) : "down";
+  const entries = logLengthText(node.lastLogIndex, node.submitted?.held ?? null);
   const peers = Object.entries(node.peers ?? {});
   // A node that goes down loses what it keeps in memory.
-  const inMemory = (index: number) => (node.life === "running" ? index : format.t("lost"));
+  const inMemory = (index: number) => (node.life === "running" ? index : "lost");
   return [
-    format.t("{0}: {1}", format.nameOf(node.id), what),
+    `${format.nameOf(node.id)}: ${what}`,
     `currentTerm  ${node.currentTerm}`,
     `votedFor     ${name(node.votedFor)}`,
-    `log[]        ${format.t("{0}, the last from term {1}", entries, node.lastLogTerm)}`,
+    `log[]        ${entries}, the last from term ${node.lastLogTerm}`,
     `commitIndex  ${inMemory(node.commitIndex)}`,
     `lastApplied  ${inMemory(node.lastApplied)}`,
     ...peers.map(([id, { nextIndex, matchIndex }]) => {

@@ -26,7 +26,6 @@ import {
   type PictureChange,
   type Selection,
   type SourceInfo,
-  type Translations,
 } from "../../panel/index.ts";
 import {
   invariant,
@@ -45,7 +44,6 @@ import {
   commandText,
   createNameLookup,
   entryText,
-  inEnglish,
   replaceIdsWithNames,
   type FormatContext,
 } from "../../wording/sentences/index.ts";
@@ -74,10 +72,6 @@ export interface SessionOptions {
   readonly source: () => SourceInfo;
   /** The current time of a running cluster. No new event will have an earlier time. */
   readonly now?: () => Millis;
-  /** Translates texts. If it is left out, they are in English. */
-  readonly t?: FormatContext["t"];
-  /** Translations of the panel's own texts. */
-  readonly strings?: Translations;
   /** Changes what the run's own beats show. The tour, for example, counts the beats of all its runs. */
   readonly guided?: (own: BeatPicture | null) => BeatPicture | null;
   /** All runs that the panel can show, including this one. */
@@ -150,10 +144,10 @@ export class PanelSession {
   #findingCount = 0;
 
   constructor(options: SessionOptions) {
-    const { history, members, t = inEnglish } = options;
+    const { history, members } = options;
     this.#options = options;
     const isOwnProgram = () => isOfOwnNodes(options.source());
-    this.#format = { t, nameOf: createNameLookup(members, history), isOwnProgram };
+    this.#format = { nameOf: createNameLookup(members, history), isOwnProgram };
     this.#playhead = new Playhead(options);
     this.#flights = new FlightFeed(history, this.#format);
     this.#timeline = new TimelineFeed(history, this.#format);
@@ -257,8 +251,7 @@ export class PanelSession {
   request(raw: unknown): PanelUpdate | RunCommandRequest | ShowRunRequest | undefined {
     const request = decodePanelRequest(raw);
     if (request === undefined) {
-      const { t } = this.#format;
-      return { kind: "refused", text: t("This panel is out of date. Reopen it.") };
+      return { kind: "refused", text: "This panel is out of date. Reopen it." };
     }
     switch (request.kind) {
       case "ready":
@@ -481,7 +474,7 @@ export class PanelSession {
   }
 
   #update(): PanelUpdate | undefined {
-    const { history, strings = {} } = this.#options;
+    const { history } = this.#options;
     this.#playhead.clampToHistory();
     const moment = history.moment(this.seq);
     const before = this.#lastSentMoment;
@@ -493,13 +486,7 @@ export class PanelSession {
     if (before === undefined || before.timing !== moment.timing) {
       const picture = { ...this.#momentPicture(moment), timeline: this.#timeline.whole() };
       const selection = this.#isSelectionNew ? this.#selection : null;
-      return {
-        kind: "opened",
-        run: this.#runId,
-        picture,
-        strings,
-        ...(selection && { selection }),
-      };
+      return { kind: "opened", run: this.#runId, picture, ...(selection && { selection }) };
     }
     if (hasJumped) {
       const timeline = this.#timeline.change();
@@ -637,9 +624,7 @@ export class PanelSession {
       return { ...rest, electability: "" };
     }
     if ((detail?.kind !== "entry" && detail?.kind !== "restart") || !this.isAsking) return detail;
-    const text = this.#format.t(
-      "Answer or skip the question first. The reason would give it away.",
-    );
+    const text = "Answer or skip the question first. The reason would give it away.";
     return {
       ...detail,
       why: [{ text, section: "" }],

@@ -12,7 +12,6 @@ import { episodeRows, type EpisodeContext, type FormattedEpisode } from "./episo
 
 /** The headline's sentence about the plan that is under way at a moment, or that the user has just ended; else null. */
 export function planText(history: History, moment: Moment, format: FormatContext): string | null {
-  const { t } = format;
   const note = history.planNotes.findLast((each) => each.seq <= moment.seq);
   if (note?.kind === "abandoned") {
     const isNews = moment.time - note.time < (moment.timing ?? paperTiming).heartbeatMillis;
@@ -20,12 +19,12 @@ export function planText(history: History, moment: Moment, format: FormatContext
   }
   if (note?.kind === "moved") {
     const move = withGoal(note.goal, moveText(note.purpose, note.goal, format), format);
-    return t("{0} ({1} of {2}).", move, note.number, note.count);
+    return `${move} (${note.number} of ${note.count}).`;
   }
   if (note?.kind !== "begun") return null;
   const { count, goal } = note;
-  const moves = count === 1 ? t("1 move follows.") : t("{0} moves follow.", count);
-  return withGoal(goal, count === 0 ? t("only time must pass.") : moves, format);
+  const moves = count === 1 ? "1 move follows." : `${count} moves follow.`;
+  return withGoal(goal, count === 0 ? "only time must pass." : moves, format);
 }
 
 /**
@@ -74,37 +73,37 @@ function noteRow(note: PlanNote, format: FormatContext): FormattedEpisode | unde
 }
 
 function abandonedText(goal: PlanGoal, format: FormatContext): string {
-  return format.t("Your action ends the plan to let {0}", goalText(goal, format));
+  return `Your action ends the plan to let ${goalText(goal, format)}`;
 }
 
 function withGoal(goal: PlanGoal, text: string, format: FormatContext): string {
-  return format.t("To let {0}: {1}", goalText(goal, format), text);
+  return `To let ${goalText(goal, format)}: ${text}`;
 }
 
-function goalText({ node, overwrites }: PlanGoal, { t, nameOf }: FormatContext): string {
-  return overwrites ? t("{0} overwrite the entry", nameOf(node)) : t("{0} win", nameOf(node));
+function goalText({ node, overwrites }: PlanGoal, { nameOf }: FormatContext): string {
+  return overwrites ? `${nameOf(node)} overwrite the entry` : `${nameOf(node)} win`;
 }
 
-function moveText(purpose: MovePurpose, goal: PlanGoal, { t, nameOf }: FormatContext): string {
+function moveText(purpose: MovePurpose, goal: PlanGoal, { nameOf }: FormatContext): string {
   switch (purpose.kind) {
     case "timeout":
-      return t("its timer fires first");
+      return "its timer fires first";
     case "timeoutAgain":
-      return t("its timer is forced to fire again");
+      return "its timer is forced to fire again";
     case "heal":
-      return t("the network is healed");
+      return "the network is healed";
     case "reconnect":
-      return t("{0} is reconnected to {1}", nameOf(goal.node), nameOf(purpose.node));
+      return `${nameOf(goal.node)} is reconnected to ${nameOf(purpose.node)}`;
     case "restart":
-      return t("{0} restarts", nameOf(purpose.node));
+      return `${nameOf(purpose.node)} restarts`;
     case "crashLeader":
-      return t("the leader {0} crashes", nameOf(purpose.node));
+      return `the leader ${nameOf(purpose.node)} crashes`;
     case "dropVote":
-      return t("a vote that would elect {0} is dropped", nameOf(purpose.node));
+      return `a vote that would elect ${nameOf(purpose.node)} is dropped`;
     case "dropEntry":
-      return t("a message that would bring it the entry is dropped");
+      return "a message that would bring it the entry is dropped";
     case "dropAppend":
-      return t("a message that would change the log of {0} is dropped", nameOf(purpose.node));
+      return `a message that would change the log of ${nameOf(purpose.node)} is dropped`;
     default:
       return unreachable(purpose);
   }

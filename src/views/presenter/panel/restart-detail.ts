@@ -11,38 +11,31 @@ type Variable = readonly [name: string, valueOf: (node: NodeView) => string | nu
 export function restartDetail(
   seq: number,
   history: History,
-  { t, nameOf }: FormatContext,
+  { nameOf }: FormatContext,
 ): SelectionDetail | null {
   const [before, after] = nodeAroundStart(seq, history);
   if (before === undefined || after === undefined) return null;
   const persistent: readonly Variable[] = [
     ["currentTerm", ({ currentTerm }) => currentTerm],
-    ["votedFor", ({ votedFor }) => (votedFor === null ? t("none") : nameOf(votedFor))],
-    ["log", ({ log }) => t("up to {0} (term {1})", lastIndex(log), lastTerm(log))],
+    ["votedFor", ({ votedFor }) => (votedFor === null ? "none" : nameOf(votedFor))],
+    ["log", ({ log }) => `up to ${lastIndex(log)} (term ${lastTerm(log)})`],
   ];
   const volatile: readonly Variable[] = [
-    [t("role"), ({ role }) => roleText(role, t)],
+    ["role", ({ role }) => roleText(role)],
     ["commitIndex", ({ commitIndex }) => commitIndex],
     ["lastApplied", ({ lastApplied }) => lastApplied],
   ];
   const name = nameOf(after.id);
   const why = [
     {
-      text: t(
-        "{0} restarts as a follower, like every node: its disk keeps its term, vote and log, but not its role.",
-        name,
-      ),
+      text: `${name} restarts as a follower, like every node: its disk keeps its term, vote and log, but not its role.`,
       section: "§5.2",
     },
     {
       text:
         after.lastApplied > 0
-          ? t(
-              "It has lost its commit index. Its state machine begins with its snapshot, until it learns what is committed.",
-            )
-          : t(
-              "It has lost its commit index. Its state machine begins empty, until it learns what is committed.",
-            ),
+          ? "It has lost its commit index. Its state machine begins with its snapshot, until it learns what is committed."
+          : "It has lost its commit index. Its state machine begins empty, until it learns what is committed.",
       section: "§5.3",
     },
   ];

@@ -18,7 +18,7 @@ export function textWithReason(
   history: History,
   format: FormatContext,
 ): RowText | undefined {
-  const { t, nameOf } = format;
+  const { nameOf } = format;
   if (event.kind === "roleChanged") return stepDownText(event, history, format);
   if (event.kind === "answered") return readText(event, history, format);
   if (event.kind === "nodeRemoved") return removalText(event, history, format);
@@ -31,19 +31,18 @@ export function textWithReason(
   const isDuplicate = start?.kind === "duplicated" && start.copy === event.id;
   const isVote = message.kind === "RequestVoteReply" && message.voteGranted;
   if (isVote && !isDuplicate && message.term < step.before.currentTerm) {
-    const names = [nameOf(message.to), nameOf(message.from)] as const;
     return claiming(
       "oldTerm",
-      t("{0} ignores {1}'s vote: it is from the old term {2}", ...names, message.term),
+      `${nameOf(message.to)} ignores ${nameOf(message.from)}'s vote: it is from the old term ${message.term}`,
     );
   }
   const receipt = isDuplicate
-    ? t("{0} gets the duplicate {1}", nameOf(message.to), message.kind)
-    : t("{0} gets that {1}", nameOf(message.to), message.kind);
+    ? `${nameOf(message.to)} gets the duplicate ${message.kind}`
+    : `${nameOf(message.to)} gets that ${message.kind}`;
   const clause = receiptClause(message, step, format);
   return clause === undefined
     ? { text: receipt, claims: [] }
-    : { ...clause, text: t("{0}: {1}", receipt, clause.text) };
+    : { ...clause, text: `${receipt}: ${clause.text}` };
 }
 
 /** It is slow to replay a step, and the rows are made again after every change. */
@@ -53,24 +52,24 @@ const receipts = new WeakMap<TraceEvent, NodeStep>();
 function readText(
   event: EventOf<"answered">,
   history: History,
-  { t, nameOf }: FormatContext,
+  { nameOf }: FormatContext,
 ): RowText | undefined {
   const { answer, node } = event;
   if (answer.kind !== "read" && answer.kind !== "readRefused") return undefined;
   const key = keyOfRead(event, history);
-  const read = key === null ? t("a read") : t("a read of {0}", shortened(key, maxTextLength));
+  const read = key === null ? "a read" : `a read of ${shortened(key, maxTextLength)}`;
   if (answer.kind === "read") {
-    const value = answer.value === null ? t("not set") : valueText(answer.value, maxTextLength);
-    return claiming("readValue", t("{0} answers {1}: {2}", nameOf(node), read, value));
+    const value = answer.value === null ? "not set" : valueText(answer.value, maxTextLength);
+    return claiming("readValue", `${nameOf(node)} answers ${read}: ${value}`);
   }
   return answer.leaderId === node
     ? claiming(
         "readUnconfirmed",
-        t("{0} refuses {1}: no majority confirms that it leads", nameOf(node), read),
+        `${nameOf(node)} refuses ${read}: no majority confirms that it leads`,
       )
     : claiming(
         "readWithoutLeader",
-        t("{0} refuses {1}: no leader confirms the value", nameOf(node), read),
+        `${nameOf(node)} refuses ${read}: no leader confirms the value`,
       );
 }
 
@@ -95,7 +94,7 @@ function keyOfRead(answered: EventOf<"answered">, history: History): string | nu
 function removalText(
   event: EventOf<"nodeRemoved">,
   history: History,
-  { t, nameOf }: FormatContext,
+  { nameOf }: FormatContext,
 ): RowText {
   const name = nameOf(event.member);
   const outcome =
@@ -107,11 +106,10 @@ function removalText(
       )
       .join();
   outcomes.set(event, outcome);
-  if (outcome === "busy")
-    return claiming("notAdded", t("{0} is not added: one change at a time", name));
+  if (outcome === "busy") return claiming("notAdded", `${name} is not added: one change at a time`);
   return outcome === "timedOut"
-    ? claiming("notAdded", t("{0} is not added: it did not catch up", name))
-    : { text: t("{0} is stopped for good", name), claims: [] };
+    ? claiming("notAdded", `${name} is not added: it did not catch up`)
+    : { text: `${name} is stopped for good`, claims: [] };
 }
 
 const outcomes = new WeakMap<TraceEvent, string>();
@@ -120,62 +118,56 @@ const outcomes = new WeakMap<TraceEvent, string>();
 function stepDownText(
   { node, seq, term }: EventOf<"roleChanged">,
   history: History,
-  { t, nameOf }: FormatContext,
+  { nameOf }: FormatContext,
 ): RowText {
   const name = nameOf(node);
   const [input, previous] = [history.eventBefore(seq - 1), history.eventBefore(seq)];
   if (previous?.kind === "woke")
-    return claiming(
-      "notAnswered",
-      t("{0} steps down: no majority answers it (check-quorum)", name),
-    );
+    return claiming("notAnswered", `${name} steps down: no majority answers it (check-quorum)`);
   if (previous?.kind === "received" || previous?.kind === "saved")
-    return claiming("leftCluster", t("{0} steps down: it is no longer a voter", name));
+    return claiming("leftCluster", `${name} steps down: it is no longer a voter`);
   const from = input?.kind === "received" ? history.journey(input.id)?.message.from : undefined;
   return from === undefined
-    ? { text: t("{0} steps down as leader", name), claims: [] }
-    : claiming(
-        "deposed",
-        t("{0} steps down: {1} has the newer term {2}", name, nameOf(from), term),
-      );
+    ? { text: `${name} steps down as leader`, claims: [] }
+    : claiming("deposed", `${name} steps down: ${nameOf(from)} has the newer term ${term}`);
 }
 
 /** Undefined if the message has had none of these effects. */
 function receiptClause(
   message: Message,
   { before, after }: NodeStep,
-  { t, nameOf }: FormatContext,
+  { nameOf }: FormatContext,
 ): RowText | undefined {
-  if (message.term < before.currentTerm) return claiming("oldTerm", t("its term is too old"));
+  if (message.term < before.currentTerm) return claiming("oldTerm", "its term is too old");
   if (message.kind === "AppendEntries") {
     const { prevLogIndex, prevLogTerm } = message;
     if (prevLogIndex >= before.log.start && termAt(before.log, prevLogIndex) !== prevLogTerm)
-      return claiming("noMatch", t("no match, so it refuses"));
-    if (after.log === before.log) return claiming("logStays", t("no conflict, so its log stays"));
+      return claiming("noMatch", "no match, so it refuses");
+    if (after.log === before.log) return claiming("logStays", "no conflict, so its log stays");
     return firstDifference(before.log, after.log) <= lastIndex(before.log)
-      ? claiming("replaces", t("it replaces entries"))
-      : claiming("appends", t("it appends entries"));
+      ? claiming("replaces", "it replaces entries")
+      : claiming("appends", "it appends entries");
   }
   if (message.kind === "InstallSnapshot")
     return message.lastIncludedIndex <= before.commitIndex
-      ? claiming("oldSnapshot", t("it has committed all that, so its state stays"))
-      : claiming("newSnapshot", t("it is newer than its state"));
+      ? claiming("oldSnapshot", "it has committed all that, so its state stays")
+      : claiming("newSnapshot", "it is newer than its state");
   if (message.kind === "RequestVote") {
     const hasVoted = after.currentTerm === message.term && after.votedFor === message.from;
-    if (hasVoted) return claiming("votes", t("the sender has its vote"));
+    if (hasVoted) return claiming("votes", "the sender has its vote");
     const reason = voteReasonOf(before, message);
     const [objection] = reason.kind === "refused" ? reason.objections : [];
     if (objection?.kind === "one-vote-per-term") {
-      const text = t("it refuses, having voted for {0}", nameOf(objection.rival));
+      const text = `it refuses, having voted for ${nameOf(objection.rival)}`;
       return claiming("hasVoted", text);
     }
-    return objection && claiming("hasNewerLog", t("it refuses, having a newer log"));
+    return objection && claiming("hasNewerLog", "it refuses, having a newer log");
   }
   if (after.currentTerm > before.currentTerm)
-    return claiming("newTerm", t("it moves to term {0}", after.currentTerm));
+    return claiming("newTerm", `it moves to term ${after.currentTerm}`);
   if (after.role.kind === "leader" && before.role.kind !== "leader")
-    return claiming("wins", t("it wins"));
+    return claiming("wins", "it wins");
   if (after.commitIndex > before.commitIndex)
-    return claiming("commits", t("it commits up to {0}", after.commitIndex));
+    return claiming("commits", `it commits up to ${after.commitIndex}`);
   return undefined;
 }

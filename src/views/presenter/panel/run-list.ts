@@ -2,7 +2,6 @@ import { shortened } from "../../../cluster/index.ts";
 import { isPlanMove, type History } from "../../../run/history/index.ts";
 import type { TraceEvent } from "../../../trace/index.ts";
 import type { RunPicture } from "../../panel/index.ts";
-import type { Translate } from "../../wording/index.ts";
 import type { FormatContext } from "../../wording/sentences/index.ts";
 import { isDropOnCutLink } from "./drop-on-cut-link.ts";
 import { eventLineText } from "./event-line.ts";
@@ -48,7 +47,7 @@ export class RunList {
         seq: origin.seq,
         time: origin.of.history.timeAt(origin.seq),
       };
-      const name = runLabel(run, runs, this.#format.t);
+      const name = runLabel(run, runs);
       const change = origin && this.#changeIn(history, origin.seq);
       return { id, name, isShown: run === shown, from, change, ...(isOfTour && { isOfTour }) };
     });
@@ -77,18 +76,18 @@ export class RunList {
   }
 
   #textOf(action: TraceEvent, history: History): string {
-    const { t, nameOf: shownName } = this.#format;
+    const { nameOf: shownName } = this.#format;
     const nameOf = (id: string) => history.newcomer(id)?.name ?? shownName(id);
-    if (action.kind === "started") return t("{0} restarts", nameOf(action.node));
+    if (action.kind === "started") return `${nameOf(action.node)} restarts`;
     const format = { ...this.#format, nameOf };
     return eventLineText(action, (id) => history.journey(id)?.message, format);
   }
 }
 
 /** The name of a run, with a number if others have the same name. */
-export function runLabel(run: OpenRun, all: readonly OpenRun[], t: Translate): string {
+export function runLabel(run: OpenRun, all: readonly OpenRun[]): string {
   const alike = all.filter(({ name }) => name === run.name);
-  return alike.length > 1 ? t("{0} ({1})", run.name, alike.indexOf(run) + 1) : run.name;
+  return alike.length > 1 ? `${run.name} (${alike.indexOf(run) + 1})` : run.name;
 }
 
 /** The messages that Heal drops first are not the user's action. */

@@ -20,8 +20,7 @@ import {
   type TraceEvent,
 } from "../../../trace/index.ts";
 import type { SceneClient, SceneMessage, ScenePicture } from "../../panel/index.ts";
-import type { Translate } from "../../wording/index.ts";
-import { commandText, type FormatContext } from "../../wording/sentences/index.ts";
+import { commandText } from "../../wording/sentences/index.ts";
 
 /** A simulated client reaches a node at once. The picture lets its messages take as long as those of the nodes. */
 const clientTravelMillis = 10;
@@ -43,17 +42,15 @@ interface Call extends Position {
 export class SceneBuilder {
   readonly #beats: readonly Beat[];
   readonly #history: History;
-  readonly #t: Translate;
   readonly #calls = new Map<string, Call>();
   /** The replies with which followers first confirm a command. */
   readonly #firstAckIds = new Set<MessageId>();
   /** The names that commands set. If there is only one, the picture leaves it out. */
   readonly #names = new Set<string>();
 
-  constructor(beats: readonly Beat[], history: History, { t }: FormatContext) {
+  constructor(beats: readonly Beat[], history: History) {
     this.#beats = beats;
     this.#history = history;
-    this.#t = t;
     // Earlier commands only set the scene.
     const firstCall = beats.find(({ drawn }) => drawn?.includes("clients"))?.seq ?? Infinity;
     const unconfirmed = new Set<NodeId>();
@@ -157,7 +154,7 @@ export class SceneBuilder {
       const first = name === (names[0] ?? "") ? (own[0]?.node ?? "n1") : null;
       return {
         id: clientId(name),
-        name: name === "" ? this.#t("client") : this.#t("client {0}", name),
+        name: name === "" ? "client" : `client ${name}`,
         node: (isFree ? leader : undefined) ?? call?.node ?? first,
         state,
       };
@@ -182,7 +179,7 @@ export class SceneBuilder {
         text,
       };
       if (end === undefined) return [asked];
-      const response = end.isConfirmed ? this.#t("OK") : this.#t("failed");
+      const response = end.isConfirmed ? "OK" : "failed";
       return [asked, { ...trip(`from ${id}`, end.time), from: node, to: client, text: response }];
     });
     return messages.filter(({ sent }) => sent < time && time < sent + 2 * clientTravelMillis);
@@ -203,8 +200,8 @@ export class SceneBuilder {
         (end?.seq ?? Infinity) > seq;
       if (commands.length > 0) return isNeedless ? undefined : this.#commandsText(commands);
     }
-    if (this.#firstAckIds.has(id) && parts.includes("logs")) return this.#t("stored");
-    return sceneMessageText(message, parts, this.#t);
+    if (this.#firstAckIds.has(id) && parts.includes("logs")) return "stored";
+    return sceneMessageText(message, parts);
   }
 
   #logOf({ log, commitIndex }: NodeView): ScenePicture["logs"][NodeId] {
@@ -226,9 +223,9 @@ export class SceneBuilder {
   }
 
   #commandsText([first = "", ...more]: readonly string[]): string {
-    if (more.length > 0) return this.#t("{0} entries", more.length + 1);
+    if (more.length > 0) return `${more.length + 1} entries`;
     const [value = ""] = membersOfCommand(first).values();
-    return this.#names.size > 1 ? commandText(first) : this.#t("set {0}", value);
+    return this.#names.size > 1 ? commandText(first) : `set ${value}`;
   }
 }
 
@@ -276,13 +273,12 @@ export function sceneMessages(
 export function sceneMessageText(
   message: Message,
   parts: readonly SceneLayer[],
-  t: Translate,
 ): string | undefined {
   if (message.kind === "AppendEntries") return parts.includes("heartbeats") ? "" : undefined;
   if (!parts.includes("roles")) return undefined;
-  if (message.kind === "RequestVote") return t("vote?");
+  if (message.kind === "RequestVote") return "vote?";
   if (message.kind !== "RequestVoteReply") return undefined;
-  return message.voteGranted ? t("yes") : t("no");
+  return message.voteGranted ? "yes" : "no";
 }
 
 function commandsIn(entries: readonly Entry[]): readonly string[] {

@@ -15,9 +15,9 @@ const entryTextLength = 200;
  * has two names: the editor's and the paper's.
  */
 export function entryText(entry: Entry, format: FormatContext): string {
-  if (entry.kind === "noOp") return format.t("empty (no-op)");
+  if (entry.kind === "noOp") return "empty (no-op)";
   if (entry.kind === "configuration") {
-    return format.t("members {0}", configurationText(entry.configuration, format));
+    return `members ${configurationText(entry.configuration, format)}`;
   }
   let text = shown.texts.get(entry);
   if (text === undefined) {
@@ -32,12 +32,11 @@ export function entryText(entry: Entry, format: FormatContext): string {
 /** The same for a cell or a message on the panel, which has no room for the names of a configuration. */
 export function shortEntryText(entry: Entry, format: FormatContext): string {
   if (entry.kind !== "configuration") return entryText(entry, format);
-  const { t } = format;
   const { voters, outgoing, learners } = entry.configuration;
-  if (outgoing.length > 0) return t("{0}→{1} voters", outgoing.length, voters.length);
+  if (outgoing.length > 0) return `${outgoing.length}→${voters.length} voters`;
   if (learners.length > 0)
-    return learners.length === 1 ? t("1 learner") : t("{0} learners", learners.length);
-  return voters.length === 1 ? t("1 voter") : t("{0} voters", voters.length);
+    return learners.length === 1 ? "1 learner" : `${learners.length} learners`;
+  return voters.length === 1 ? "1 voter" : `${voters.length} voters`;
 }
 
 /** A command as a user types it. A long command is cut to `maxChars` characters. */
@@ -56,6 +55,6 @@ export function configurationText(
   return `${old}${names(voters)}${added}`;
 }
 
-export function entriesText(count: number, format: FormatContext): string {
-  return count === 1 ? format.t("1 entry") : format.t("{0} entries", count);
+export function entriesText(count: number): string {
+  return count === 1 ? "1 entry" : `${count} entries`;
 }

@@ -116,162 +116,97 @@ function nodeEventText(event: NodeEvent, node: string, format: FormatContext): s
   switch (event.kind) {
     case "started": {
       const { log, currentTerm } = event.saved;
-      return format.t(
-        "{0} started in term {1} with {2}",
-        node,
-        currentTerm,
-        logLengthText(lastIndex(log), submittedCount(log), format.t),
-      );
+      return `${node} started in term ${currentTerm} with ${logLengthText(lastIndex(log), submittedCount(log))}`;
     }
     case "appeared":
-      return event.namedBy === undefined
-        ? format.t("{0} started", node)
-        : format.t("The logs name {0}", node);
+      return event.namedBy === undefined ? `${node} started` : `The logs name ${node}`;
     case "mentioned":
       return logMentionText(event, format);
     case "printed":
-      return format.t("{0} prints: {1}", node, event.text);
+      return `${node} prints: ${event.text}`;
     case "variablesChanged": {
       const names = event.changes.map(([name]) => name).join(", ");
-      return format.t("{0} changes its variables: {1}", node, names);
+      return `${node} changes its variables: ${names}`;
     }
     case "crashed":
-      if (event.action === scriptEndAction) return format.t("{0} finished its script", node);
-      if (event.midWrite === true) return format.t("{0} crashed in the middle of a write", node);
-      return event.unsaved === 0
-        ? format.t("{0} crashed", node)
-        : format.t("{0} crashed while saving", node);
+      if (event.action === scriptEndAction) return `${node} finished its script`;
+      if (event.midWrite === true) return `${node} crashed in the middle of a write`;
+      return event.unsaved === 0 ? `${node} crashed` : `${node} crashed while saving`;
     case "failed":
-      return format.t("{0} stopped: {1}", node, failureText(event.failure, format));
+      return `${node} stopped: ${failureText(event.failure)}`;
     case "received":
-      return format.t("{0} receives message {1}", node, event.id);
+      return `${node} receives message ${event.id}`;
     case "woke":
-      return format.t("{0}'s timer fires", node);
+      return `${node}'s timer fires`;
     case "timedOut":
-      return format.t("{0} is forced to time out", node);
+      return `${node} is forced to time out`;
     case "disconnected":
-      return format.t(
-        "{0} has lost the connection to {1}, its leader",
-        node,
-        format.nameOf(event.from),
-      );
+      return `${node} has lost the connection to ${format.nameOf(event.from)}, its leader`;
     case "crashPlanned":
-      return format.t("{0} will crash in the middle of its next write", node);
+      return `${node} will crash in the middle of its next write`;
     case "requested":
       return event.requests.length === 1
-        ? format.t("{0} receives 1 command", node)
-        : format.t("{0} receives {1} commands", node, event.requests.length);
+        ? `${node} receives 1 command`
+        : `${node} receives ${event.requests.length} commands`;
     case "saving":
-      return format.t("{0} writes its changes to disk", node);
+      return `${node} writes its changes to disk`;
     case "saved":
-      return format.t(
-        "{0} has saved term {1} and its log up to entry {2}",
-        node,
-        event.currentTerm,
-        event.index,
-      );
+      return `${node} has saved term ${event.currentTerm} and its log up to entry ${event.index}`;
     case "termChanged":
-      return format.t("{0} moves to term {1}", node, event.term);
+      return `${node} moves to term ${event.term}`;
     case "voted":
-      if (event.candidate === event.node)
-        return format.t("{0} votes for itself in term {1}", node, event.term);
-      return format.t(
-        "{0} votes for {1} in term {2}",
-        node,
-        format.nameOf(event.candidate),
-        event.term,
-      );
+      if (event.candidate === event.node) return `${node} votes for itself in term ${event.term}`;
+      return `${node} votes for ${format.nameOf(event.candidate)} in term ${event.term}`;
     case "roleChanged":
-      return format.t(
-        "{0} becomes {1} in term {2}",
-        node,
-        roleText(event.role, format.t),
-        event.term,
-      );
+      return `${node} becomes ${roleText(event.role)} in term ${event.term}`;
     case "leaderKnown":
       return event.leaderId === null
-        ? format.t("{0} knows of no leader", node)
-        : format.t("{0} learns that {1} is the leader", node, format.nameOf(event.leaderId));
+        ? `${node} knows of no leader`
+        : `${node} learns that ${format.nameOf(event.leaderId)} is the leader`;
     case "truncated":
-      return format.t("{0} deletes entry {1} and all that follow it", node, event.from);
+      return `${node} deletes entry ${event.from} and all that follow it`;
     case "appended":
-      return format.t(
-        "{0} appends {1} at index {2}",
-        node,
-        entriesText(event.entries.length, format),
-        event.first,
-      );
+      return `${node} appends ${entriesText(event.entries.length)} at index ${event.first}`;
     case "committed":
-      return format.t("{0}'s commit index is now {1}", node, event.index);
+      return `${node}'s commit index is now ${event.index}`;
     case "applied":
-      return format.t(
-        "{0} applies {1}, starting at index {2}",
-        node,
-        entriesText(event.entries.length, format),
-        event.first,
-      );
+      return `${node} applies ${entriesText(event.entries.length)}, starting at index ${event.first}`;
     case "sent":
       return messageText(event.message, event.id, format);
     case "answered":
       if (event.answer.kind !== "confirmed") {
-        return format.t("{0} answers: {1}", node, clientResponseText(event.answer, format));
+        return `${node} answers: ${clientResponseText(event.answer, format)}`;
       }
       return event.answer.value === undefined
-        ? format.t("{0} confirms a write", node)
-        : format.t("{0} answers a read: {1}", node, event.answer.value ?? format.t("not set"));
+        ? `${node} confirms a write`
+        : `${node} answers a read: ${event.answer.value ?? "not set"}`;
     case "unanswered":
-      return format.t("{0} leaves a client without a reply", node);
+      return `${node} leaves a client without a reply`;
     case "readRequested":
       return event.reads.length === 1
-        ? format.t("{0} is asked to read 1 value", node)
-        : format.t("{0} is asked to read {1} values", node, event.reads.length);
+        ? `${node} is asked to read 1 value`
+        : `${node} is asked to read ${event.reads.length} values`;
     case "transferRequested":
-      return format.t("{0} is asked to transfer leadership to {1}", node, format.nameOf(event.to));
+      return `${node} is asked to transfer leadership to ${format.nameOf(event.to)}`;
     case "transferEnded":
-      return format.t(
-        "{0} reports on the leadership transfer: {1}",
-        node,
-        transferText(event.outcome, format),
-      );
+      return `${node} reports on the leadership transfer: ${transferText(event.outcome, format)}`;
     case "noticed":
-      return noticeText(event.notice, node, format);
+      return noticeText(event.notice, node);
     case "snapshotTaken":
-      return format.t(
-        "{0} takes a snapshot of its state machine up to entry {1}",
-        node,
-        event.index,
-      );
+      return `${node} takes a snapshot of its state machine up to entry ${event.index}`;
     case "compacted":
       if (format.isOwnProgram?.() === true) {
-        return format.t("{0} has entries up to {1} that no message has shown", node, event.index);
+        return `${node} has entries up to ${event.index} that no message has shown`;
       }
-      return format.t(
-        "{0} has a snapshot up to entry {1}; its log starts at entry {2}",
-        node,
-        event.index,
-        event.logStart + 1,
-      );
+      return `${node} has a snapshot up to entry ${event.index}; its log starts at entry ${event.logStart + 1}`;
     case "restored":
-      return format.t(
-        "{0} restores its state from the snapshot up to entry {1}",
-        node,
-        event.index,
-      );
+      return `${node} restores its state from the snapshot up to entry ${event.index}`;
     case "membershipRequested":
       return membershipRequestText(event, node, format);
     case "membershipEnded":
-      return format.t(
-        "{0} reports on the membership change: {1}",
-        node,
-        membershipText(event.outcome, format),
-      );
+      return `${node} reports on the membership change: ${membershipText(event.outcome, format)}`;
     case "configurationChanged":
-      return format.t(
-        "{0} uses the configuration at index {1}: {2}",
-        node,
-        event.index,
-        configurationText(event.configuration, format),
-      );
+      return `${node} uses the configuration at index ${event.index}: ${configurationText(event.configuration, format)}`;
     default:
       return unreachable(event);
   }
@@ -283,84 +218,68 @@ function membershipRequestText(
   format: FormatContext,
 ): string {
   const names = (ids: readonly NodeId[]): string => ids.map(format.nameOf).join(", ");
-  if (add.length === 0) return format.t("{0} is asked to remove {1}", node, names(remove));
+  if (add.length === 0) return `${node} is asked to remove ${names(remove)}`;
   return as === "voters"
-    ? format.t("{0} is asked to add {1}", node, names(add))
-    : format.t("{0} is asked to add {1} as a learner", node, names(add));
+    ? `${node} is asked to add ${names(add)}`
+    : `${node} is asked to add ${names(add)} as a learner`;
 }
 
 function clusterEventText(event: ClusterEvent, format: FormatContext): string {
   switch (event.kind) {
     case "dropped":
-      return format.t("Message {0} is lost: {1}", event.id, dropText(causeOfLoss(event), format));
+      return `Message ${event.id} is lost: ${dropText(causeOfLoss(event))}`;
     case "duplicated":
-      return format.t("Message {0} is duplicated as message {1}", event.id, event.copy);
+      return `Message ${event.id} is duplicated as message ${event.copy}`;
     case "linkCut":
-      return format.t(
-        "The link from {0} to {1} is cut",
-        format.nameOf(event.from),
-        format.nameOf(event.to),
-      );
+      return `The link from ${format.nameOf(event.from)} to ${format.nameOf(event.to)} is cut`;
     case "linkHealed":
-      return format.t(
-        "The link from {0} to {1} is healed",
-        format.nameOf(event.from),
-        format.nameOf(event.to),
-      );
+      return `The link from ${format.nameOf(event.from)} to ${format.nameOf(event.to)} is healed`;
     case "partitioned": {
       const groups = event.groups.map((group) => group.map(format.nameOf).join(", "));
-      return format.t("The network is partitioned: {0}", groups.join(" | "));
+      return `The network is partitioned: ${groups.join(" | ")}`;
     }
     case "allHealed":
-      return format.t("All links are healed");
+      return "All links are healed";
     case "disturbed":
       return linkFaultText(event, format);
     case "delayed":
-      return format.t("Message {0} is delayed", event.id);
+      return `Message ${event.id} is delayed`;
     case "paused":
-      return format.t("The cluster is paused");
+      return "The cluster is paused";
     case "resumed":
-      return format.t("The cluster resumes");
+      return "The cluster resumes";
     case "speedSet":
-      return format.t("The speed is now {0}×", event.speed);
+      return `The speed is now ${event.speed}×`;
     case "nodeAdded":
-      return format.t("{0} is added to the cluster", event.name);
+      return `${event.name} is added to the cluster`;
     case "nodeRemoved":
-      return format.t("{0} is removed from the cluster", format.nameOf(event.member));
+      return `${format.nameOf(event.member)} is removed from the cluster`;
     case "testBegan":
       // The name is that of a test, or of a cluster whose logs are played.
-      return format.t("Beginning of {0}", event.name);
+      return `Beginning of ${event.name}`;
     case "testEnded":
-      return testEndText(event, format);
+      return testEndText(event);
     case "printed":
-      return format.t("The program prints: {0}", event.text);
+      return `The program prints: ${event.text}`;
     case "refused":
-      return format.t("Refused: {0}", refusalText(event.reason, format));
+      return `Refused: ${refusalText(event.reason, format)}`;
     default:
       return unreachable(event);
   }
 }
 
-function testEndText(
-  { outcome, text }: Extract<ClusterEvent, { readonly kind: "testEnded" }>,
-  format: FormatContext,
-): string {
-  if (outcome === "passed") return format.t("The test has passed");
-  return text === "" ? format.t("The test has failed") : format.t("The test has failed: {0}", text);
+function testEndText({
+  outcome,
+  text,
+}: Extract<ClusterEvent, { readonly kind: "testEnded" }>): string {
+  if (outcome === "passed") return "The test has passed";
+  return text === "" ? "The test has failed" : `The test has failed: ${text}`;
 }
 
 function linkFaultText({ from, to, delay, loss }: Disturbance, format: FormatContext): string {
-  const name = (node: NodeId | null): string =>
-    node === null ? format.t("all nodes") : format.nameOf(node);
+  const name = (node: NodeId | null): string => (node === null ? "all nodes" : format.nameOf(node));
   if (delay.max === 0 && loss === 0) {
-    return format.t("Messages from {0} to {1} are back to normal", name(from), name(to));
+    return `Messages from ${name(from)} to ${name(to)} are back to normal`;
   }
-  return format.t(
-    "Messages from {0} to {1} take {2} to {3} ms longer, and {4} % are lost",
-    name(from),
-    name(to),
-    delay.min,
-    delay.max,
-    Math.round(loss * 100),
-  );
+  return `Messages from ${name(from)} to ${name(to)} take ${delay.min} to ${delay.max} ms longer, and ${Math.round(loss * 100)} % are lost`;
 }

@@ -20,59 +20,51 @@ export function explainCommitStatus(
   if (isObserved) return observedTexts(status, format);
   return [
     ...whereTexts(status, format),
-    ...(status.isCommitUnknown
-      ? [unknownCommitText(format)]
-      : verdictTexts(verdict, status, format)),
+    ...(status.isCommitUnknown ? [unknownCommitText()] : verdictTexts(verdict, status, format)),
     ...fateTexts(status, format),
     ...(verdict.kind === "doomed" ? [] : copiesTexts(copies, format)),
     ...status.nonVoters.map((node) => ({
-      text: format.t(
-        "{0} has the entry, but is not counted: it is not a voter.",
-        format.nameOf(node),
-      ),
+      text: `${format.nameOf(node)} has the entry, but is not counted: it is not a voter.`,
       section: "§6",
     })),
   ];
 }
 
-function unknownCommitText({ t }: FormatContext): CitedSentence {
-  const text = t(
-    "It is older than this run, and nodes do not save their commit index. They learn it when a leader commits an entry of its own term.",
-  );
+function unknownCommitText(): CitedSentence {
+  const text =
+    "It is older than this run, and nodes do not save their commit index. They learn it when a leader commits an entry of its own term.";
   return { text, section: "§5.4.2" };
 }
 
 /** Whether a later leader can lack the entry. */
 function fateTexts(
   { fate, verdict, index, entry }: EntryStatus,
-  { t, nameOf }: FormatContext,
+  { nameOf }: FormatContext,
 ): readonly LinkedSentence[] {
   const section = "§5.4.1";
   // Not every leader after the entry's own term: one may have been elected before the commit (Figure 8).
   if (fate?.kind === "committed")
     return [
       {
-        text: t("Every future leader will have it: a candidate without it cannot win a majority."),
+        text: "Every future leader will have it: a candidate without it cannot win a majority.",
         section,
       },
     ];
   if (fate?.kind === "safe")
     return [
       {
-        text: t(
-          "It is safe: no node without it can win a later term, so every later leader keeps it.",
-        ),
+        text: "It is safe: no node without it can win a later term, so every later leader keeps it.",
         section,
       },
     ];
   if (fate?.kind !== "open" || fate.rivals.length === 0 || verdict.kind === "leaderLacks")
     return [];
-  const rivals = joinWithAnd(fate.rivals.toSorted(byMemberOrder).map(nameOf), t);
-  const text = t("{0} could win an election without it", rivals);
+  const rivals = joinWithAnd(fate.rivals.toSorted(byMemberOrder).map(nameOf));
+  const text = `${rivals} could win an election without it`;
   const without = { index, term: entry?.term ?? 0 };
   return [
     {
-      text: t("It can still be lost: with all nodes up and in reach, {0}.", text),
+      text: `It can still be lost: with all nodes up and in reach, ${text}.`,
       section,
       could: { text, future: { kind: "election", nodes: fate.rivals, without } },
     },
@@ -87,19 +79,12 @@ function observedTexts(
   { index, entry, copies, holders, verdict }: EntryStatus,
   format: FormatContext,
 ): readonly CitedSentence[] {
-  if (entry === null) return [{ text: format.t("No log has an entry {0}.", index), section: "" }];
-  const where = format.t(
-    "Entry {0} of term {1} is in {2} of {3} logs: {4}.",
-    index,
-    entry.term,
-    holders.length,
-    copies.length,
-    listed(holders, format),
-  );
+  if (entry === null) return [{ text: `No log has an entry ${index}.`, section: "" }];
+  const where = `Entry ${index} of term ${entry.term} is in ${holders.length} of ${copies.length} logs: ${listed(holders, format)}.`;
   const commit =
     verdict.kind === "committed"
       ? knownByText(verdict.knownBy, format)
-      : format.t("The recording does not show that the entry is committed.");
+      : "The recording does not show that the entry is committed.";
   const others = copies.filter(({ what }) => what.kind === "lacks" || what.kind === "conflicts");
   return [
     { text: where, section: "§5.3" },
@@ -117,35 +102,16 @@ function whereTexts(status: EntryStatus, format: FormatContext): readonly CitedS
   if (count === 0) {
     return [
       {
-        text: format.t(
-          "Entry {0} of term {1} is not known to be on any voter's disk yet.",
-          index,
-          entry.term,
-        ),
+        text: `Entry ${index} of term ${entry.term} is not known to be on any voter's disk yet.`,
         section: "§5.3",
       },
     ];
   }
-  if (joint !== null) return [jointText(index, entry.term, joint, names, format)];
+  if (joint !== null) return [jointText(index, entry.term, joint, names)];
   const text =
     count >= needed
-      ? format.t(
-          "Entry {0} of term {1} is stored on {2} of {3} nodes, a majority: {4}.",
-          index,
-          entry.term,
-          count,
-          all,
-          names,
-        )
-      : format.t(
-          "Entry {0} of term {1} is stored on {2} of {3} nodes: {5}. A majority is {4}.",
-          index,
-          entry.term,
-          count,
-          all,
-          needed,
-          names,
-        );
+      ? `Entry ${index} of term ${entry.term} is stored on ${count} of ${all} nodes, a majority: ${names}.`
+      : `Entry ${index} of term ${entry.term} is stored on ${count} of ${all} nodes: ${names}. A majority is ${needed}.`;
   return [{ text, section: "§5.3" }];
 }
 
@@ -155,29 +121,14 @@ function jointText(
   term: Term,
   { incoming, outgoing }: NonNullable<EntryStatus["joint"]>,
   names: string,
-  format: FormatContext,
 ): CitedSentence {
-  const text = format.t(
-    "Entry {0} of term {1} is stored on {2} of {3} new members ({4} needed) and on {5} of {6} old members ({7} needed): {8}.",
-    index,
-    term,
-    incoming.held,
-    incoming.of,
-    incoming.needed,
-    outgoing.held,
-    outgoing.of,
-    outgoing.needed,
-    names,
-  );
+  const text = `Entry ${index} of term ${term} is stored on ${incoming.held} of ${incoming.of} new members (${incoming.needed} needed) and on ${outgoing.held} of ${outgoing.of} old members (${outgoing.needed} needed): ${names}.`;
   return { text, section: "§6" };
 }
 
 /** What the leader of a joint configuration still waits for. */
-function jointVerdict(leader: string, format: FormatContext): readonly CitedSentence[] {
-  const text = format.t(
-    "It is not committed yet: {0}, needs majorities of both the new and the old members.",
-    leader,
-  );
+function jointVerdict(leader: string): readonly CitedSentence[] {
+  const text = `It is not committed yet: ${leader}, needs majorities of both the new and the old members.`;
   return [{ text, section: "§6" }];
 }
 
@@ -186,74 +137,49 @@ function verdictTexts(
   status: EntryStatus,
   format: FormatContext,
 ): readonly LinkedSentence[] {
-  const role = status.isLeaderStale ? format.t("the stale leader") : format.t("the leader");
+  const role = status.isLeaderStale ? "the stale leader" : "the leader";
   const leaderText = (leader: NodeId) => `${role}, ${format.nameOf(leader)}`;
   switch (verdict.kind) {
     case "committed":
       return committedTexts(verdict.knownBy, verdict.how, format);
     case "doomed": {
-      const text = format.t(
-        "It can never be committed, because entry {0} of term {1} is. A node deletes it when a newer leader's entries reach it.",
-        verdict.by.index,
-        verdict.by.term,
-      );
+      const text = `It can never be committed, because entry ${verdict.by.index} of term ${verdict.by.term} is. A node deletes it when a newer leader's entries reach it.`;
       return [{ text, section: "§5.3" }];
     }
     case "spreading":
-      if (status.joint !== null) return jointVerdict(leaderText(verdict.leader), format);
+      if (status.joint !== null) return jointVerdict(leaderText(verdict.leader));
       return [
         {
-          text: format.t(
-            "It is not committed: {0}, has counted {1} of the {2} copies it needs and keeps replicating it.",
-            leaderText(verdict.leader),
-            verdict.acknowledged.length,
-            status.needed,
-          ),
+          text: `It is not committed: ${leaderText(verdict.leader)}, has counted ${verdict.acknowledged.length} of the ${status.needed} copies it needs and keeps replicating it.`,
           section: "§5.3",
         },
       ];
     case "uncounted":
-      if (status.joint !== null) return jointVerdict(leaderText(verdict.leader), format);
+      if (status.joint !== null) return jointVerdict(leaderText(verdict.leader));
       return [
         {
-          text: format.t(
-            "It is not committed yet: {0}, has acknowledgements for {1} of the {2} copies it needs.",
-            leaderText(verdict.leader),
-            verdict.acknowledged.length,
-            status.needed,
-          ),
+          text: `It is not committed yet: ${leaderText(verdict.leader)}, has acknowledgements for ${verdict.acknowledged.length} of the ${status.needed} copies it needs.`,
           section: "§5.3",
         },
       ];
     case "olderTerm":
-      return olderTermTexts(
-        format.nameOf(verdict.leader),
-        role,
-        verdict,
-        status.entry?.term ?? 0,
-        format,
-      );
+      return olderTermTexts(format.nameOf(verdict.leader), role, verdict, status.entry?.term ?? 0);
     case "leaderLacks": {
       const { leader } = verdict;
-      const text = format.t("could overwrite it");
+      const text = "could overwrite it";
       const entry = { index: status.index, term: status.entry?.term ?? 0 };
       return [
         {
-          text: format.t("It is not committed: {0}, lacks it, and {1}.", leaderText(leader), text),
+          text: `It is not committed: ${leaderText(leader)}, lacks it, and ${text}.`,
           section: "§5.3",
           ...(status.fate && { could: { text, future: { kind: "overwrite", leader, entry } } }),
         },
       ];
     }
     case "noLeader":
-      return [
-        {
-          text: format.t("No current leader can commit it."),
-          section: "§5.2",
-        },
-      ];
+      return [{ text: "No current leader can commit it.", section: "§5.2" }];
     case "nowhere":
-      return [{ text: format.t("No log has an entry {0}.", status.index), section: "" }];
+      return [{ text: `No log has an entry ${status.index}.`, section: "" }];
     default:
       return unreachable(verdict);
   }
@@ -270,27 +196,18 @@ function committedTexts(
 
 function knownByText(nodes: readonly NodeId[], format: FormatContext): string {
   return nodes.length === 0
-    ? format.t("No running node knows yet that it is committed.")
-    : format.t("Nodes that know it is committed: {0}.", listed(nodes, format));
+    ? "No running node knows yet that it is committed."
+    : `Nodes that know it is committed: ${listed(nodes, format)}.`;
 }
 
 function howText({ kind, by, term, index }: HowCommitted, format: FormatContext): CitedSentence {
   return kind === "counted"
     ? {
-        text: format.t(
-          "It is committed: {0} created it as leader of term {1} and replicated it on a majority.",
-          format.nameOf(by),
-          term,
-        ),
+        text: `It is committed: ${format.nameOf(by)} created it as leader of term ${term} and replicated it on a majority.`,
         section: "§5.3",
       }
     : {
-        text: format.t(
-          "It is committed: {0}, leader of term {1}, replicated its own entry {2} on a majority, which also commits all earlier entries.",
-          format.nameOf(by),
-          term,
-          index,
-        ),
+        text: `It is committed: ${format.nameOf(by)}, leader of term ${term}, replicated its own entry ${index} on a majority, which also commits all earlier entries.`,
         section: "§5.4.2",
       };
 }
@@ -301,26 +218,12 @@ function olderTermTexts(
   role: string,
   { leaderTerm, ownEntry }: { readonly leaderTerm: Term; readonly ownEntry: LogIndex | null },
   term: Term,
-  format: FormatContext,
 ): readonly CitedSentence[] {
-  const rule = format.t(
-    "It is not committed: it is from term {0}, and {1} is {3} of term {2}. A leader counts copies only for entries from its own term.",
-    term,
-    leader,
-    leaderTerm,
-    role,
-  );
+  const rule = `It is not committed: it is from term ${term}, and ${leader} is ${role} of term ${leaderTerm}. A leader counts copies only for entries from its own term.`;
   const remedy =
     ownEntry === null
-      ? format.t(
-          "{0} has no entry from its own term yet. Committing the first one will commit this entry too.",
-          leader,
-        )
-      : format.t(
-          "It is committed as soon as the leader learns that a majority has entry {0}, the first from term {1}.",
-          ownEntry,
-          leaderTerm,
-        );
+      ? `${leader} has no entry from its own term yet. Committing the first one will commit this entry too.`
+      : `It is committed as soon as the leader learns that a majority has entry ${ownEntry}, the first from term ${leaderTerm}.`;
   return [rule, remedy].map((text) => ({ text, section: "§5.4.2" }));
 }
 
@@ -345,20 +248,20 @@ function copiesTexts(
     if (reason === null || alike.length === 1) return copyTexts(copy, format);
     if (alike[0] !== copy) return [];
     const names = alike.map(({ node }) => format.nameOf(node));
-    return [commonText(reason, joinWithAnd(names, format.t), format)];
+    return [commonText(reason, joinWithAnd(names))];
   });
 }
 
-function commonText(reason: CommonReason, names: string, format: FormatContext): CitedSentence {
+function commonText(reason: CommonReason, names: string): CitedSentence {
   switch (reason) {
     case "down":
-      return { text: format.t("{0} are down and do not have it.", names), section: "§5.5" };
+      return { text: `${names} are down and do not have it.`, section: "§5.5" };
     case "cut": {
-      const text = format.t("{0} do not have it: their links from the leader are cut.", names);
+      const text = `${names} do not have it: their links from the leader are cut.`;
       return { text, section: "§5.3" };
     }
     case "coming":
-      return { text: format.t("It is on its way to {0}.", names), section: "§5.3" };
+      return { text: `It is on its way to ${names}.`, section: "§5.3" };
     default:
       return unreachable(reason);
   }
@@ -376,34 +279,26 @@ function copyTexts(
       return [
         {
           text: isUp
-            ? format.t("{0} is still saving it, so its copy does not count yet.", name)
-            : format.t("{0} went down while saving it, so its disk may lack it.", name),
+            ? `${name} is still saving it, so its copy does not count yet.`
+            : `${name} went down while saving it, so its disk may lack it.`,
           section: "§5.3",
         },
       ];
     case "conflicts":
       return [
-        {
-          text: format.t("{0} has a different entry there, from term {1}.", name, what.term),
-          section: "§5.3",
-        },
+        { text: `${name} has a different entry there, from term ${what.term}.`, section: "§5.3" },
       ];
     case "lacks": {
       const { isCut, isComing, nextIndex } = what;
-      if (!isUp)
-        return [{ text: format.t("{0} is down and does not have it.", name), section: "§5.5" }];
+      if (!isUp) return [{ text: `${name} is down and does not have it.`, section: "§5.5" }];
       if (isCut) {
-        const text = format.t("{0} does not have it: its link from the leader is cut.", name);
+        const text = `${name} does not have it: its link from the leader is cut.`;
         return [{ text, section: "§5.3" }];
       }
-      if (isComing) return [{ text: format.t("It is on its way to {0}.", name), section: "§5.3" }];
-      if (nextIndex === null)
-        return [{ text: format.t("{0} does not have it.", name), section: "§5.3" }];
+      if (isComing) return [{ text: `It is on its way to ${name}.`, section: "§5.3" }];
+      if (nextIndex === null) return [{ text: `${name} does not have it.`, section: "§5.3" }];
       return [
-        {
-          text: format.t("{0} does not have it yet; its nextIndex is {1}.", name, nextIndex),
-          section: "§5.3",
-        },
+        { text: `${name} does not have it yet; its nextIndex is ${nextIndex}.`, section: "§5.3" },
       ];
     }
     default:

@@ -1,58 +1,34 @@
 import { unreachable } from "../../../raft/index.ts";
 import type { Failure } from "../../../trace/index.ts";
-import type { FormatContext } from "./format-context.ts";
 
 /**
  * Why a node stopped by itself or could not start. The text is the end of a sentence that names the
  * node.
  */
-export function failureText(failure: Failure, format: FormatContext): string {
+export function failureText(failure: Failure): string {
   switch (failure.kind) {
     case "invariant":
-      return format.t("an internal check failed: {0}. This is a bug.", failure.claim);
+      return `an internal check failed: ${failure.claim}. This is a bug.`;
     case "disk":
       // A node writes a missing file anew, so what is missing is the folder.
       if (failure.error.startsWith("ENOENT")) {
-        return format.t(
-          "{0} could not be written, because its folder was moved or deleted. Put the folder back and restart the node, or stop the cluster and start it again.",
-          failure.file,
-        );
+        return `${failure.file} could not be written, because its folder was moved or deleted. Put the folder back and restart the node, or stop the cluster and start it again.`;
       }
-      return format.t("{0} could not be written: {1}", failure.file, failure.error);
+      return `${failure.file} could not be written: ${failure.error}`;
     case "damagedWal":
-      return format.t(
-        "{0} is damaged at line {1}. If the node rejoined, it could vote twice or lose a committed entry.",
-        failure.file,
-        failure.line,
-      );
+      return `${failure.file} is damaged at line ${failure.line}. If the node rejoined, it could vote twice or lose a committed entry.`;
     case "unsupportedWal":
-      return format.t(
-        "{0} was written by another version of Raft Lab (line {1}). Update the extension.",
-        failure.file,
-        failure.line,
-      );
+      return `${failure.file} was written by another version of Raft Lab (line ${failure.line}). Update the extension.`;
     case "foreignWal":
-      return format.t("{0} belongs to {1}.", failure.file, ownerText(failure.owner));
+      return `${failure.file} belongs to ${ownerText(failure.owner)}.`;
     case "missingWal":
-      return format.t(
-        "{0} is missing. If the node rejoined, it could vote twice or lose a committed entry.",
-        failure.file,
-      );
+      return `${failure.file} is missing. If the node rejoined, it could vote twice or lose a committed entry.`;
     case "socket":
-      return format.t("it cannot listen on {0}: {1}", failure.address, failure.error);
+      return `it cannot listen on ${failure.address}: ${failure.error}`;
     case "missingSnapshot":
-      return format.t(
-        "{0} is missing, or is an older or newer version than the node's wal expects. Only this file held the entries up to {1}.",
-        failure.file,
-        failure.index,
-      );
+      return `${failure.file} is missing, or is an older or newer version than the node's wal expects. Only this file held the entries up to ${failure.index}.`;
     case "damagedSnapshot":
-      return format.t(
-        "{0} is damaged at line {1}. Only this file held the entries up to {2}.",
-        failure.file,
-        failure.line,
-        failure.index,
-      );
+      return `${failure.file} is damaged at line ${failure.line}. Only this file held the entries up to ${failure.index}.`;
     default:
       return unreachable(failure);
   }

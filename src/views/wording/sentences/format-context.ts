@@ -1,13 +1,11 @@
 import type { Member } from "../../../cluster/index.ts";
 import type { NodeId } from "../../../raft/index.ts";
-import { createTranslator, type Translate } from "../index.ts";
 
 /** Finds the name that users know for a node. */
 export type NodeNameLookup = (id: NodeId) => string;
 
-/** How to write texts about a run: the language, and the names of its nodes. */
+/** What a text about a run needs to know of its nodes. */
 export interface FormatContext {
-  readonly t: Translate;
   readonly nameOf: NodeNameLookup;
   /** True for a student's own nodes, of which only the messages are known. */
   readonly isOwnProgram?: () => boolean;
@@ -34,6 +32,3 @@ export function replaceIdsWithNames(text: string, { nameOf }: FormatContext): st
     found.startsWith('"') ? found : nameOf(found),
   );
 }
-
-/** Writes a text as it is in the source, which is English. */
-export const inEnglish = createTranslator({});

@@ -11,7 +11,6 @@ export { explainCommitStatus } from "./explain-commit-status.ts";
 export {
   byMemberOrder,
   createNameLookup,
-  inEnglish,
   replaceIdsWithNames,
   type FormatContext,
 } from "./format-context.ts";

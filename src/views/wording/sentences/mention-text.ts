@@ -8,48 +8,46 @@ export function logMentionText(
   format: FormatContext,
 ): string {
   const text = factText(fact, format.nameOf(node), format);
-  return by === undefined ? text : format.t("{0}, according to {1}", text, format.nameOf(by));
+  return by === undefined ? text : `${text}, according to ${format.nameOf(by)}`;
 }
 
-function factText(fact: LoggedFact, node: string, { t, nameOf }: FormatContext): string {
+function factText(fact: LoggedFact, node: string, { nameOf }: FormatContext): string {
   const inTerm = (text: string, term: Term | null) =>
-    term === null ? text : t("{0} in term {1}", text, term);
+    term === null ? text : `${text} in term ${term}`;
   switch (fact.kind) {
     case "term":
-      return t("{0} is in term {1}", node, fact.term);
+      return `${node} is in term ${fact.term}`;
     case "role":
-      return inTerm(hasRoleText(node, fact.role, t), fact.term);
+      return inTerm(hasRoleText(node, fact.role), fact.term);
     case "roleUnknown":
-      return t("The role of {0} is unknown from here on", node);
+      return `The role of ${node} is unknown from here on`;
     case "vote": {
       const candidate = nameOf(fact.candidate);
       const text =
-        candidate === node
-          ? t("{0} has voted for itself", node)
-          : t("{0} has voted for {1}", node, candidate);
+        candidate === node ? `${node} has voted for itself` : `${node} has voted for ${candidate}`;
       return inTerm(text, fact.term);
     }
     case "logEnd":
-      if (fact.index === 0) return t("{0}'s log is empty", node);
+      if (fact.index === 0) return `${node}'s log is empty`;
       return fact.term === null
-        ? t("{0}'s log ends at index {1}", node, fact.index)
-        : t("{0}'s log ends at index {1}, from term {2}", node, fact.index, fact.term);
+        ? `${node}'s log ends at index ${fact.index}`
+        : `${node}'s log ends at index ${fact.index}, from term ${fact.term}`;
     case "commitIndex":
-      return t("{0}'s commit index is {1}", node, fact.index);
+      return `${node}'s commit index is ${fact.index}`;
     case "lastApplied":
-      return t("{0} has applied up to index {1}", node, fact.index);
+      return `${node} has applied up to index ${fact.index}`;
     case "starts":
-      return t("{0} starts", node);
+      return `${node} starts`;
     case "stops":
-      return t("{0} stops", node);
+      return `${node} stops`;
     case "runs":
-      return t("{0} runs again", node);
+      return `${node} runs again`;
     default:
       return unreachable(fact);
   }
 }
 
-function hasRoleText(node: string, role: Role["kind"], t: FormatContext["t"]): string {
-  if (role === "leader") return t("{0} is the leader", node);
-  return role === "candidate" ? t("{0} is a candidate", node) : t("{0} is a follower", node);
+function hasRoleText(node: string, role: Role["kind"]): string {
+  if (role === "leader") return `${node} is the leader`;
+  return role === "candidate" ? `${node} is a candidate` : `${node} is a follower`;
 }

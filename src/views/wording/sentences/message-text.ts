@@ -5,117 +5,90 @@ import type { FormatContext } from "./format-context.ts";
 
 export function messageText(message: Message, id: number, format: FormatContext): string {
   const [from, to] = [format.nameOf(message.from), format.nameOf(message.to)];
-  return format.t(
-    "{0} → {1}, message {2} in term {3}: {4}",
-    from,
-    to,
-    id,
-    message.term,
-    gist(message, format),
-  );
+  return `${from} → ${to}, message ${id} in term ${message.term}: ${gist(message)}`;
 }
 
 /** The content of a message, without its term. */
-function gist(message: Message, format: FormatContext): string {
+function gist(message: Message): string {
   switch (message.kind) {
     case "RequestVote":
-      return format.t(
-        "asks for a vote; its log ends at index {0}, term {1}",
-        message.lastLogIndex,
-        message.lastLogTerm,
-      );
+      return `asks for a vote; its log ends at index ${message.lastLogIndex}, term ${message.lastLogTerm}`;
     case "RequestVoteReply":
-      return message.voteGranted ? format.t("grants its vote") : format.t("denies its vote");
+      return message.voteGranted ? "grants its vote" : "denies its vote";
     case "PreVote":
-      return format.t(
-        "asks whether it would get a vote; its log ends at index {0}, term {1}",
-        message.lastLogIndex,
-        message.lastLogTerm,
-      );
+      return `asks whether it would get a vote; its log ends at index ${message.lastLogIndex}, term ${message.lastLogTerm}`;
     case "PreVoteReply":
-      return message.voteGranted
-        ? format.t("would vote for it")
-        : format.t("would not vote for it");
+      return message.voteGranted ? "would vote for it" : "would not vote for it";
     case "TimeoutNow":
-      return format.t("transfers leadership");
+      return "transfers leadership";
     case "InstallSnapshot":
       return message.done
-        ? format.t("the last chunk of a snapshot up to entry {0}", message.lastIncludedIndex)
-        : format.t("a chunk of a snapshot up to entry {0}", message.lastIncludedIndex);
+        ? `the last chunk of a snapshot up to entry ${message.lastIncludedIndex}`
+        : `a chunk of a snapshot up to entry ${message.lastIncludedIndex}`;
     case "InstallSnapshotReply":
       return message.outcome.kind === "installed"
-        ? format.t("has the snapshot up to entry {0}", message.lastIncludedIndex)
-        : format.t(
-            "needs the snapshot up to entry {0} from character {1} on",
-            message.lastIncludedIndex,
-            message.outcome.offset,
-          );
+        ? `has the snapshot up to entry ${message.lastIncludedIndex}`
+        : `needs the snapshot up to entry ${message.lastIncludedIndex} from character ${message.outcome.offset} on`;
     case "AppendEntries": {
       const { entries, prevLogIndex, leaderCommit } = message;
       return entries.length === 0
-        ? format.t("a heartbeat; the commit index is {0}", leaderCommit)
-        : format.t(
-            "{0} to append after entry {1}",
-            entriesText(entries.length, format),
-            prevLogIndex,
-          );
+        ? `a heartbeat; the commit index is ${leaderCommit}`
+        : `${entriesText(entries.length)} to append after entry ${prevLogIndex}`;
     }
     case "AppendEntriesReply": {
       const { outcome } = message;
       return outcome.success
-        ? format.t("the logs match up to index {0}", outcome.matchIndex)
-        : format.t("rejects the request at index {0}", outcome.prevLogIndex);
+        ? `the logs match up to index ${outcome.matchIndex}`
+        : `rejects the request at index ${outcome.prevLogIndex}`;
     }
     case "ReadIndex":
-      return format.t("asks which entries it must apply before it reads");
+      return "asks which entries it must apply before it reads";
     case "ReadIndexReply":
       return message.index === null
-        ? format.t("is not the leader, so it cannot confirm the read")
-        : format.t("allows the read once entry {0} is applied", message.index);
+        ? "is not the leader, so it cannot confirm the read"
+        : `allows the read once entry ${message.index} is applied`;
     default:
       return unreachable(message);
   }
 }
 
 /** The content of a message, in the few words that fit beside it. */
-export function messageLabel(message: Message, format: FormatContext): string {
+export function messageLabel(message: Message): string {
   switch (message.kind) {
     case "RequestVote":
-      return format.t("last {0}/t{1}", message.lastLogIndex, message.lastLogTerm);
+      return `last ${message.lastLogIndex}/t${message.lastLogTerm}`;
     case "RequestVoteReply":
-      return message.voteGranted ? format.t("vote granted") : format.t("vote refused");
+      return message.voteGranted ? "vote granted" : "vote refused";
     case "PreVote":
-      return format.t("last {0}/t{1}", message.lastLogIndex, message.lastLogTerm);
+      return `last ${message.lastLogIndex}/t${message.lastLogTerm}`;
     case "PreVoteReply":
-      return message.voteGranted ? format.t("would vote") : format.t("would not vote");
+      return message.voteGranted ? "would vote" : "would not vote";
     case "TimeoutNow":
-      return format.t("time out now");
+      return "time out now";
     case "InstallSnapshot":
-      return format.t("snapshot up to {0}", message.lastIncludedIndex);
+      return `snapshot up to ${message.lastIncludedIndex}`;
     case "InstallSnapshotReply":
       return message.outcome.kind === "installed"
-        ? format.t("match {0}", message.lastIncludedIndex)
-        : format.t("needs offset {0}", message.outcome.offset);
+        ? `match ${message.lastIncludedIndex}`
+        : `needs offset ${message.outcome.offset}`;
     case "AppendEntries": {
       const { prevLogIndex, entries } = message;
       const first = prevLogIndex + 1;
-      if (entries.length === 0) return format.t("heartbeat");
+      if (entries.length === 0) return "heartbeat";
       return entries.length === 1
-        ? format.t("entry {0}", first)
-        : format.t("entries {0} to {1}", first, prevLogIndex + entries.length);
+        ? `entry ${first}`
+        : `entries ${first} to ${prevLogIndex + entries.length}`;
     }
     case "AppendEntriesReply": {
       const { outcome } = message;
       return outcome.success
-        ? format.t("match {0}", outcome.matchIndex)
-        : format.t("rejected at {0}", outcome.prevLogIndex);
+        ? `match ${outcome.matchIndex}`
+        : `rejected at ${outcome.prevLogIndex}`;
     }
     case "ReadIndex":
-      return format.t("read?");
+      return "read?";
     case "ReadIndexReply":
-      return message.index === null
-        ? format.t("read refused")
-        : format.t("read at {0}", message.index);
+      return message.index === null ? "read refused" : `read at ${message.index}`;
     default:
       return unreachable(message);
   }
@@ -189,18 +162,18 @@ function fields(
 }
 
 /** Why a message did not arrive. The text is the end of a sentence about the message. */
-export function dropText(reason: LossCause, format: FormatContext): string {
+export function dropText(reason: LossCause): string {
   switch (reason) {
     case "lost":
-      return format.t("the network dropped it");
+      return "the network dropped it";
     case "cut":
-      return format.t("the link is cut");
+      return "the link is cut";
     case "down":
-      return format.t("the receiver is down");
+      return "the receiver is down";
     case "disconnected":
-      return format.t("the connection broke");
+      return "the connection broke";
     case "byHand":
-      return format.t("dropped by hand");
+      return "dropped by hand";
     default:
       return unreachable(reason);
   }

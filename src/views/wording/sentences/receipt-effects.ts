@@ -21,7 +21,7 @@ export function receiptEffects(
   if (step?.input.kind !== "receive") return [];
   const { before, after } = step;
   const { message } = step.input;
-  const { t, nameOf } = format;
+  const { nameOf } = format;
   const effect = (
     name: string,
     valueOf: (state: RaftState) => string | number,
@@ -29,16 +29,16 @@ export function receiptEffects(
   ): Effect => {
     const [old, now] = [valueOf(before), valueOf(after)];
     if (old !== now) return [name, `${old} → ${now}`];
-    return [name, why === "" ? t("stays {0}", now) : t("stays {0}: {1}", now, why)];
+    return [name, why === "" ? `stays ${now}` : `stays ${now}: ${why}`];
   };
-  const voteOf = ({ votedFor }: RaftState) => (votedFor === null ? t("none") : nameOf(votedFor));
-  const endOf = ({ log }: RaftState) => t("up to {0} (term {1})", lastIndex(log), lastTerm(log));
+  const voteOf = ({ votedFor }: RaftState) => (votedFor === null ? "none" : nameOf(votedFor));
+  const endOf = ({ log }: RaftState) => `up to ${lastIndex(log)} (term ${lastTerm(log)})`;
   const matchOf = ({ role }: RaftState) =>
     role.kind === "leader" ? (progressOf(role, message.from)?.matchIndex ?? 0) : 0;
   const nextOf = ({ role }: RaftState) =>
     role.kind === "leader" ? (progressOf(role, message.from)?.nextIndex ?? 0) : 0;
   const hasLed = before.role.kind === "leader" && after.role.kind === "leader";
-  const why = reasonsToStay(message, step, format);
+  const why = reasonsToStay(message, step);
   return [
     effect("currentTerm", ({ currentTerm }) => currentTerm, why.term),
     effect("votedFor", voteOf, why.vote),
@@ -52,36 +52,35 @@ export function receiptEffects(
       : []),
     ...(after.role.kind === "leader"
       ? []
-      : [[t("election timer"), timerText(message, step, format)] as const]),
+      : [["election timer", timerText(message, step)] as const]),
   ];
 }
 
 /** Each reset draws a new timeout, which may end at the same time as the old one. */
-function timerText({ kind }: Message, { before, after }: NodeStep, { t }: FormatContext): string {
-  if (before.role.kind === "leader") return t("starts: a leader has none");
-  if (before.random !== after.random) return t("is reset");
-  if (kind === "RequestVote") return t("runs on: only a granted vote resets it");
-  return kind === "AppendEntries" ? t("runs on: only the current leader resets it") : t("runs on");
+function timerText({ kind }: Message, { before, after }: NodeStep): string {
+  if (before.role.kind === "leader") return "starts: a leader has none";
+  if (before.random !== after.random) return "is reset";
+  if (kind === "RequestVote") return "runs on: only a granted vote resets it";
+  return kind === "AppendEntries" ? "runs on: only the current leader resets it" : "runs on";
 }
 
 /** Each reason holds only if its variable stays. It is empty if it is not known. */
-function reasonsToStay(message: Message, { before, after }: NodeStep, { t }: FormatContext) {
+function reasonsToStay(message: Message, { before, after }: NodeStep) {
   const isOld = message.term < before.currentTerm;
   const isNewer = message.term > before.currentTerm;
-  const term = isNewer ? "" : t("the message has no newer term");
-  const vote = message.kind === "RequestVote" || isNewer ? "" : t("the message asks for no vote");
+  const term = isNewer ? "" : "the message has no newer term";
+  const vote = message.kind === "RequestVote" || isNewer ? "" : "the message asks for no vote";
   if (isOld) return { term, vote: "", log: "", commit: "", match: "" };
   if (message.kind === "AppendEntries") {
-    const log = message.entries.length === 0 ? t("the message has no entries") : "";
-    const commit =
-      message.leaderCommit <= before.commitIndex ? t("leaderCommit is not higher") : "";
+    const log = message.entries.length === 0 ? "the message has no entries" : "";
+    const commit = message.leaderCommit <= before.commitIndex ? "leaderCommit is not higher" : "";
     return { term, vote, log, commit, match: "" };
   }
   if (message.kind !== "AppendEntriesReply" || after.role.kind !== "leader")
     return { term, vote, log: "", commit: "", match: "" };
-  const commit = lastIndex(after.log) === after.commitIndex ? t("all entries are committed") : "";
+  const commit = lastIndex(after.log) === after.commitIndex ? "all entries are committed" : "";
   const match = message.outcome.success
-    ? t("the reply confirms nothing new")
-    : t("the reply is a refusal");
+    ? "the reply confirms nothing new"
+    : "the reply is a refusal";
   return { term, vote, log: "", commit, match };
 }

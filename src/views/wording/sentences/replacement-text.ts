@@ -12,31 +12,26 @@ export function overwrittenCommandsText(
   { node, fate, commands }: Replacement,
   format: FormatContext,
 ): string {
-  const { t } = format;
   const named = commands.length > maxNamed ? commands.slice(0, maxNamed - 1) : commands;
   const texts = named.map(({ entry }) => commandText(entry.command, commandLength));
   const others = commands.length - named.length;
-  const what = joinWithAnd(others === 0 ? texts : [...texts, t("{0} more commands", others)], t);
+  const what = joinWithAnd(others === 0 ? texts : [...texts, `${others} more commands`]);
   const [name, isOne] = [format.nameOf(node), commands.length === 1];
   switch (fate) {
     case "neverCommitted":
       return isOne
-        ? t("{0} was never committed, and was replaced on {1}.", what, name)
-        : t("{0} were never committed, and were replaced on {1}.", what, name);
+        ? `${what} was never committed, and was replaced on ${name}.`
+        : `${what} were never committed, and were replaced on ${name}.`;
     case "resubmitted":
       return isOne
-        ? t(
-            "{0} was replaced on {1}, but the client had also sent it to a newer leader.",
-            what,
-            name,
-          )
-        : t("{0} were replaced on {1}, but had also been sent to a newer leader.", what, name);
+        ? `${what} was replaced on ${name}, but the client had also sent it to a newer leader.`
+        : `${what} were replaced on ${name}, but had also been sent to a newer leader.`;
     case "committed":
       return isOne
-        ? t("{0} was committed, but {1} deleted it from its log.", what, name)
-        : t("{0} were committed, but {1} deleted them from its log.", what, name);
+        ? `${what} was committed, but ${name} deleted it from its log.`
+        : `${what} were committed, but ${name} deleted them from its log.`;
     case "unknown":
-      return t("{1} deleted {0} from its log.", what, name);
+      return `${name} deleted ${what} from its log.`;
     default:
       return unreachable(fate);
   }

@@ -11,36 +11,28 @@ import type { FormatContext } from "./format-context.ts";
 export function clientResponseText(response: Answer, format: FormatContext): string {
   switch (response.kind) {
     case "committed":
-      return format.t("Entry {0} of term {1} is committed.", response.index, response.term);
+      return `Entry ${response.index} of term ${response.term} is committed.`;
     case "superseded":
-      return format.t(
-        "The command was not applied: another leader's entry {0} was committed instead. Submit it again.",
-        response.index,
-      );
+      return `The command was not applied: another leader's entry ${response.index} was committed instead. Submit it again.`;
     case "notLeader":
       // A leader that transfers its leadership gives this answer, too, and names no leader.
       return response.leaderId === null
-        ? format.t("It accepts no entries now, and names no leader.")
+        ? "It accepts no entries now, and names no leader."
         : notLeaderText(response.leaderId, format);
     case "sessionExpired":
-      return format.t(
-        "This command is too old: the cluster no longer remembers whether it was applied.",
-      );
+      return "This command is too old: the cluster no longer remembers whether it was applied.";
     case "busy":
-      return format.t("The leader is not accepting entries right now. Try again in a moment.");
+      return "The leader is not accepting entries right now. Try again in a moment.";
     case "read":
-      return format.t("The value was read as of entry {0}.", response.index);
+      return `The value was read as of entry ${response.index}.`;
     case "confirmed":
       return response.value === undefined
-        ? format.t("The node confirmed the write.")
-        : format.t("The node has answered the read.");
+        ? "The node confirmed the write."
+        : "The node has answered the read.";
     case "readRefused":
       return response.leaderId === null
-        ? format.t("The read failed: the node had no leader that could confirm the latest value.")
-        : format.t(
-            "The read failed: {0} did not confirm the latest value in time. For that, a majority must answer the leader.",
-            format.nameOf(response.leaderId),
-          );
+        ? "The read failed: the node had no leader that could confirm the latest value."
+        : `The read failed: ${format.nameOf(response.leaderId)} did not confirm the latest value in time. For that, a majority must answer the leader.`;
     default:
       return unreachable(response);
   }
@@ -51,18 +43,15 @@ export function transferText(outcome: TransferOutcome, format: FormatContext): s
   switch (outcome.kind) {
     case "steppedDown":
       // It may have lost its majority, or heard of another candidate.
-      return format.t("It has stopped leading.");
+      return "It has stopped leading.";
     case "timedOut":
-      return format.t(
-        "The leader gave up the transfer, because it heard of no election by {0} in time.",
-        format.nameOf(outcome.to),
-      );
+      return `The leader gave up the transfer, because it heard of no election by ${format.nameOf(outcome.to)} in time.`;
     case "replaced":
-      return format.t("A newer leadership transfer replaced this one.");
+      return "A newer leadership transfer replaced this one.";
     case "notLeader":
       return notLeaderText(outcome.leaderId, format);
     case "noPeer":
-      return format.t("{0} is already the leader, or is not a voter.", format.nameOf(outcome.to));
+      return `${format.nameOf(outcome.to)} is already the leader, or is not a voter.`;
     default:
       return unreachable(outcome);
   }
@@ -72,20 +61,15 @@ export function transferText(outcome: TransferOutcome, format: FormatContext): s
 export function membershipText(outcome: MembershipOutcome, format: FormatContext): string {
   switch (outcome.kind) {
     case "done":
-      return format.t("The new configuration is committed.");
+      return "The new configuration is committed.";
     case "steppedDown":
-      return format.t("The leader stepped down before it could finish the change.");
+      return "The leader stepped down before it could finish the change.";
     case "timedOut":
-      return format.t(
-        "{0} did not catch up with the leader, so it did not become a voter.",
-        format.nameOf(outcome.node),
-      );
+      return `${format.nameOf(outcome.node)} did not catch up with the leader, so it did not become a voter.`;
     case "busy":
-      return format.t(
-        "The leader must first finish an earlier change of the members, or a leadership transfer. Try again later.",
-      );
+      return "The leader must first finish an earlier change of the members, or a leadership transfer. Try again later.";
     case "noVoters":
-      return format.t("No voter would be left.");
+      return "No voter would be left.";
     case "notLeader":
       return notLeaderText(outcome.leaderId, format);
     default:
@@ -94,8 +78,8 @@ export function membershipText(outcome: MembershipOutcome, format: FormatContext
 }
 
 /** The node that it names may have crashed, or lost its term. */
-function notLeaderText(leaderId: NodeId | null, { t, nameOf }: FormatContext): string {
+function notLeaderText(leaderId: NodeId | null, { nameOf }: FormatContext): string {
   return leaderId === null
-    ? t("It is not the leader, and does not know who is.")
-    : t("It is not the leader, and believes that {0} is.", nameOf(leaderId));
+    ? "It is not the leader, and does not know who is."
+    : `It is not the leader, and believes that ${nameOf(leaderId)} is.`;
 }

@@ -4,7 +4,6 @@ import { labResultText } from "../../../../src/features/go-lab/cli/check-report.
 import { failuresToReplay, labResultOf } from "../../../../src/features/go-lab/lab-check/index.ts";
 import type { LabResultUpdate } from "../../../../src/features/go-lab/pages/lab-result/index.ts";
 import { formatLabResult } from "../../../../src/features/go-lab/wording/index.ts";
-import { inEnglish } from "../../../../src/views/wording/sentences/index.ts";
 import { findAxeViolations } from "../../../panel/axe.ts";
 import { measureContrast } from "../../../panel/contrast.ts";
 import { serverOfPage } from "../../../panel/server-of-page.ts";
@@ -32,7 +31,7 @@ const check = checkOf([b], passing(b, 9), {
 const update: LabResultUpdate = {
   folder: "",
   name: "raft",
-  result: formatLabResult(labResultOf(check), inEnglish),
+  result: formatLabResult(labResultOf(check)),
   isOld: false,
   status: "Checking",
   isRunning: true,

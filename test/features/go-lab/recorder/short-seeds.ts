@@ -26,7 +26,6 @@ import { exampleScriptsIn } from "../../../../src/features/go-lab/short/example-
 import { shrinkRound } from "../../../../src/features/go-lab/short/shrink-round.ts";
 import { formatRoundSteps } from "../../../../src/features/go-lab/short/round-trace.ts";
 import { counterexampleLines, formatCounterexample } from "../../../../src/views/wording/index.ts";
-import { inEnglish } from "../../../../src/views/wording/sentences/index.ts";
 import type { PlantedResult } from "./planted/plant.ts";
 import { withBuild, withCopyOf, withMistake, type BuiltSolution } from "./planted/solution-copy.ts";
 
@@ -108,10 +107,7 @@ async function counterexampleOf(round: PlayedRound, built: BuiltSolution): Promi
   );
   const [diagnosis] = diagnoses;
   if (diagnosis?.harm === undefined) return `${head} Its recorded run does not fail.`;
-  return [
-    head,
-    ...counterexampleLines(formatCounterexample(diagnosis.harm, diagnosis, inEnglish)),
-  ].join("\n");
+  return [head, ...counterexampleLines(formatCounterexample(diagnosis.harm, diagnosis))].join("\n");
 }
 
 /** A mistake that stalls the cluster makes each round long, so three such rounds end its seeds. */

@@ -7,7 +7,6 @@ import type { SourceLocation } from "../../../../src/rules/index.ts";
 import { BuildCache, findGo, recordTests } from "../../../../src/features/go-lab/index.ts";
 import type { RunnableSeed } from "../../../../src/features/go-lab/request/seed.ts";
 import { parseDiagnosis, type TraceEvent } from "../../../../src/trace/index.ts";
-import { inEnglish } from "../../../../src/views/wording/sentences/index.ts";
 import { formatSourceLocation, formatSupportingLine } from "../../../../src/views/wording/index.ts";
 import { runsFewerCases } from "../../../support/case-count.ts";
 import { changedLab, raftFileChanges } from "./changed-lab.ts";
@@ -111,9 +110,9 @@ async function locationsOf(bug: string, rule: string, name: string): Promise<rea
 
 function textsOf(location: SourceLocation): readonly string[] {
   const related = (location.related ?? []).map(
-    (each) => `${formatSupportingLine(each, inEnglish)}: ${each.code}`,
+    (each) => `${formatSupportingLine(each)}: ${each.code}`,
   );
-  return [`${formatSourceLocation(location, inEnglish)}: ${location.code}`, ...related];
+  return [`${formatSourceLocation(location)}: ${location.code}`, ...related];
 }
 
 test("the probes change neither the program nor the run, whichever faults it has", async () => {

@@ -10,7 +10,6 @@ import {
 } from "../../../../src/features/teaching/answers/index.ts";
 import { typedIn } from "../../../../src/features/teaching/report/index.ts";
 import { embedAttachments } from "../../../../src/features/teaching/report/node/embed-attachments.ts";
-import { createTranslator } from "../../../../src/views/wording/index.ts";
 import {
   folderWith,
   fullMarks,
@@ -221,10 +220,7 @@ function pointsIn(out: string): readonly string[] {
 test("a report with only practice earns its points, unless a person must look for the cluster", async (t) => {
   const report = (name: string) => reportWith({ [file]: answersFileText(name) });
   const originals = { files: new Map(), run: () => Promise.resolve(null), hasOtherLogs: false };
-  const ofLongRun = await embedAttachments(
-    { ...originals, answers: answersFileText("Cem") },
-    createTranslator({}),
-  );
+  const ofLongRun = await embedAttachments({ ...originals, answers: answersFileText("Cem") });
   const folder = await folderWith(t, {
     ...practiceTask({ leader: 2 }),
     "Anna.html": await report("Anna"),

@@ -10,7 +10,6 @@ import { embeddedFiles, embedFileAsHtml, openRun } from "../../../../src/sources
 import { defaultTask } from "../../../../src/features/teaching/marking/index.ts";
 import { markClass } from "../../../../src/features/teaching/marking/node/index.ts";
 import { embedAttachments } from "../../../../src/features/teaching/report/node/embed-attachments.ts";
-import { createTranslator } from "../../../../src/views/wording/index.ts";
 import { folderWith, reportWith, rowsOf, zipWith } from "../support/class-fixtures.ts";
 import { longTest } from "../../../support/long-test.ts";
 
@@ -135,9 +134,6 @@ longTest("the files of a report unpack to at most 200 MB together", async () => 
 
 test("a report does not pack more lines than its readers take", async () => {
   const files = new Map([["node1.log", "\n".repeat(1_000_001)]]);
-  const { elements, leftOut } = await embedAttachments(
-    { files, run: null, hasOtherLogs: false },
-    createTranslator({}),
-  );
+  const { elements, leftOut } = await embedAttachments({ files, run: null, hasOtherLogs: false });
   assert.deepEqual([elements, leftOut.length], [[], 1]);
 });

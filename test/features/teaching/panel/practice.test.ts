@@ -58,7 +58,7 @@ const preview = await server.open({ theme: "dark", ...small });
 
 /** Shows a screen. The page has drawn it when this returns. */
 function show(screen: PracticeScreen): Promise<unknown> {
-  return preview.post({ screen, strings: {} });
+  return preview.post({ screen });
 }
 
 /** Shows a screen as a new exercise, and forgets the requests so far. */

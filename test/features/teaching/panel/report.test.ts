@@ -12,7 +12,6 @@ import { typedIn, withoutAppendix } from "../../../../src/features/teaching/repo
 import { printPdf, writeReport } from "../../../../src/features/teaching/report/node/index.ts";
 import { toHtml } from "../../../../src/features/teaching/report/to-html.ts";
 import { loadPictureRenderer } from "../../../../src/views/pictures/index.ts";
-import { inEnglish } from "../../../../src/views/wording/sentences/index.ts";
 import { standardLab } from "../unit/report/reported-run.ts";
 import { chromiumPath, launchChromium } from "../../../../tools/setup/chromium.mjs";
 import { countingServer, hostileReport } from "../support/sample-reports.ts";
@@ -34,7 +33,7 @@ after(async () => {
 
 test("a report can be read by all, at 400 px and in a dark room, and asks for nothing", async () => {
   const out = join(folder, "lab.html");
-  const request = { source, folder: null, out, replaces: false, strings: {} };
+  const request = { source, folder: null, out, replaces: false };
   assert.equal((await writeReport(request)).kind, "written");
   const page =
     (await browser?.newPage({ viewport: { width: 1280, height: 2000 } })) ?? assert.fail();
@@ -96,20 +95,14 @@ test("the PDF of somebody's report is printed without running or loading anythin
   await writeFile(page, hostileReport(server.address));
   await writeFile(out, "my own work");
   process.env["RAFT_LAB_CHROMIUM"] = chromiumPath();
-  const outcome = await writeReport({
-    source: page,
-    folder: null,
-    out,
-    replaces: true,
-    strings: {},
-  });
+  const outcome = await writeReport({ source: page, folder: null, out, replaces: true });
   assert(outcome.kind === "written");
   const pdf = await readFile(out, "latin1");
   assert.match(pdf, /^%PDF-/);
   assert(pdf.includes("/Title (Raft lab report)"), "no script has changed the title");
   assert.deepEqual(server.asked, []);
   assert.equal(await readFile(outcome.keptAs ?? "", "utf8"), "my own work");
-  const again = await writeReport({ source, folder: null, out, replaces: true, strings: {} });
+  const again = await writeReport({ source, folder: null, out, replaces: true });
   assert.deepEqual({ ...again, figures: 0 }, { ...outcome, figures: 0, keptAs: null });
 });
 
@@ -117,7 +110,7 @@ test("the main part of the standard lab takes five pages at most", async () => {
   const { draw } = await loadPictureRenderer();
   const out = join(folder, "main.pdf");
   const main = withoutAppendix(toHtml(standardLab().report({}, { draw })));
-  await printPdf(main, out, { browser: chromiumPath(), t: inEnglish });
+  await printPdf(main, out, { browser: chromiumPath() });
   const pages = (await readFile(out, "latin1")).match(/\/Type \/Page\b/g) ?? assert.fail();
   assert(pages.length <= 5, `${pages.length} pages`);
 });

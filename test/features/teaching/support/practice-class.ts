@@ -12,7 +12,6 @@ import {
   type PracticeAnswers,
 } from "../../../../src/features/teaching/answers/index.ts";
 import { generateQuestion } from "../../../../src/features/teaching/questions/index.ts";
-import { createTranslator } from "../../../../src/views/wording/index.ts";
 
 /** A teacher's puzzle. The player may wake nodes and deliver messages, and nothing else. */
 export const customPuzzle = `title A first leader
@@ -55,11 +54,7 @@ export function withElectionAnswers(before: PracticeAnswers, results: string): P
   return results.split("").reduce((answers, result) => {
     const { name } = answers;
     const number = nextQuestionNumber(answers, "election");
-    const { parts } = generateQuestion(
-      "election",
-      questionSeed(name, "election", number),
-      createTranslator({}),
-    );
+    const { parts } = generateQuestion("election", questionSeed(name, "election", number));
     const picks = parts.map(({ right, options }) => {
       if (result === "+") return right;
       return [options.find(({ id }) => !right.includes(id))?.id ?? "none"];

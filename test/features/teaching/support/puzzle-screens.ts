@@ -5,12 +5,11 @@ import {
   type PuzzleId,
 } from "../../../../src/features/teaching/puzzles/index.ts";
 import type { PuzzleScreen } from "../../../../src/features/teaching/pages/practice/index.ts";
-import { createTranslator } from "../../../../src/views/wording/index.ts";
 
 /** One of our puzzles at its start, and after each move of its solution. */
 export function screensOfSolution(id: PuzzleId): readonly PuzzleScreen[] {
   const level = builtInLevel(id);
-  const attempt = new PuzzleAttempt(level, createTranslator({}));
+  const attempt = new PuzzleAttempt(level);
   const screens = [attempt.screen];
   for (const { text } of level.puzzle.solution) {
     assert(attempt.move(text), text);

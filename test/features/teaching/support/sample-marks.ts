@@ -18,11 +18,7 @@ export async function sampleMarks(): Promise<MarksUpdate> {
     const requirements = read.task.requirements.map(({ id, points: max }) => ({ id, most: max }));
     const about = { folder: "submissions", task: "lab.jsonc", nodes, entries, requirements };
     const answers = answerSheetOf({ submissions, likenesses: [] });
-    return {
-      kind: "marked",
-      marks: { ...about, submissions, likenesses, notes, answers },
-      strings: {},
-    };
+    return { kind: "marked", marks: { ...about, submissions, likenesses, notes, answers } };
   } finally {
     await rm(folder, { recursive: true, force: true });
   }

@@ -8,7 +8,6 @@ import {
   type PuzzleId,
 } from "../../../../src/features/teaching/puzzles/index.ts";
 import type { PartWithAnswer } from "../../../../src/features/teaching/questions/index.ts";
-import { createTranslator } from "../../../../src/views/wording/index.ts";
 
 /** A button, as a user would describe it. */
 export interface ButtonQuery {
@@ -26,7 +25,7 @@ export interface ButtonQuery {
 /** The buttons for the moves of our solution. */
 export function moveButtonsOf(id: PuzzleId): readonly ButtonQuery[] {
   const level = builtInLevel(id);
-  const attempt = new PuzzleAttempt(level, createTranslator({}));
+  const attempt = new PuzzleAttempt(level);
   return level.puzzle.solution.map(({ text }, made) => {
     const { offers } = attempt.screen;
     assert(attempt.move(text), text);

@@ -16,13 +16,11 @@ import {
   questionKinds,
   questionTitleOf,
 } from "../../../../src/features/teaching/questions/index.ts";
-import { createTranslator } from "../../../../src/views/wording/index.ts";
 import { openWindow, version } from "../../../support/open-window.ts";
 import type { Workbench } from "../../../support/workbench.ts";
 import { moveButtonsOf, PracticeMouse, pressByKeys } from "./practice-page.ts";
 
 const root = join(import.meta.dirname, "../../../..");
-const t = createTranslator({});
 
 const name = "Ann Example";
 const [kind] = questionKinds;
@@ -71,8 +69,8 @@ suite(`puzzles and questions in VS Code ${version}`, () => {
     const mouse = await PracticeMouse.on(page);
     await mouse.click({ label: "Next" });
     await workbench.answer(name);
-    await shows(questionTitleOf(kind, t));
-    await mouse.answer(generateQuestion(kind, questionSeed(name, kind, 1), t).parts);
+    await shows(questionTitleOf(kind));
+    await mouse.answer(generateQuestion(kind, questionSeed(name, kind, 1)).parts);
     await page.getByText("Done", { exact: true }).waitFor();
   });
 

@@ -24,7 +24,7 @@ suite(`the editor of reports in VS Code ${version}`, () => {
   const path = (name: string) => join(workbench.workspace, name);
   const write = (questions: readonly string[]) => {
     const out = path("lab-report.html");
-    return writeReport({ source, folder: null, out, questions, replaces: true, strings: {} });
+    return writeReport({ source, folder: null, out, questions, replaces: true });
   };
   const box = (name: string) => editor.getByRole("textbox", { name, exact: true });
   const press = (name: string) => editor.getByRole("button", { name, exact: true }).click();

@@ -7,9 +7,8 @@ import {
 } from "../../../../src/commands/cluster/check-summary.ts";
 import { differenceText } from "../../../../src/commands/cluster/difference-text.ts";
 import type { Difference } from "../../../../src/sources/live/index.ts";
-import { inEnglish } from "../../../../src/views/wording/sentences/index.ts";
 
-const format = { t: inEnglish, nameOf: (id: string) => id.replace("n", "node") };
+const format = { nameOf: (id: string) => id.replace("n", "node") };
 
 /** A difference in a file of the second node. */
 function formatted(ending: string, difference: Difference, firstEntry = 1): FormattedDifference {

@@ -37,7 +37,7 @@ async function fiveNodes(context: TestContext) {
         signal,
         fileFailed: (_node, _file, error) => assert.fail(String(error)),
       });
-      return runningCluster(source, source.control, host.t);
+      return runningCluster(source, source.control);
     },
   });
   const { watch } = lab.running ?? assert.fail("no cluster");

@@ -7,7 +7,6 @@ import { paperTiming } from "../../../../src/raft/index.ts";
 import { fairWeather, Simulator } from "../../../../src/sources/simulator/index.ts";
 import { emptyView, leaderIn, viewAfter, type ClusterView } from "../../../../src/trace/index.ts";
 import { Bookmarks } from "../../../../src/views/presenter/panel/bookmarks.ts";
-import { inEnglish } from "../../../../src/views/wording/sentences/index.ts";
 
 /** Three nodes: n1 is down, the others are up. */
 export const { members, view, history } = threeNodes();
@@ -63,7 +62,7 @@ export function labShowing(shows: PanelContent, isVisible = true) {
       () => "client",
       () => 0,
     ),
-    format: { t: inEnglish, nameOf: (id: string) => id.replace("n", "node") },
+    format: { nameOf: (id: string) => id.replace("n", "node") },
     perform: ({ kind }: Action) => {
       const answer = answers[kind];
       return does(kind, answer ? { kind: "answered", node: "n2", answer } : { kind: "done" })();

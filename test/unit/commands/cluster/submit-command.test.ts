@@ -8,7 +8,7 @@ import { slice } from "../../../../src/raft/index.ts";
 import { leaderIn } from "../../../../src/trace/index.ts";
 import { until } from "../../../support/until.ts";
 import { RunWatcher } from "../../../../src/run/index.ts";
-import { createNameLookup, inEnglish } from "../../../../src/views/wording/sentences/index.ts";
+import { createNameLookup } from "../../../../src/views/wording/sentences/index.ts";
 import { SampleCluster } from "../../../support/sample-pictures.ts";
 import { scriptedContext, ScriptedHost } from "../scripted-host.ts";
 
@@ -33,7 +33,7 @@ async function submitToCutOffLeader(context: TestContext, shows: Partial<PanelSt
     watch,
     history,
     cluster: { members, known: members },
-    format: { t: inEnglish, nameOf: createNameLookup(members) },
+    format: { nameOf: createNameLookup(members) },
     waitingEntries: new WaitingEntries(watch),
     sessions: new ClientSessions(
       () => "client",

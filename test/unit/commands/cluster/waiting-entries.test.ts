@@ -4,7 +4,6 @@ import { calledBy } from "../../../../src/commands/index.ts";
 import { slice } from "../../../../src/raft/index.ts";
 import { leaderIn } from "../../../../src/trace/index.ts";
 import { createHeadline } from "../../../../src/views/panel/cluster/headline.ts";
-import { inEnglish } from "../../../../src/views/wording/sentences/index.ts";
 import { passUntil, press, withManualLab, type ManualLab } from "../manual-lab.ts";
 
 /** A simulation of three nodes, of which only the leader runs. */
@@ -39,7 +38,7 @@ async function userOf(lab: ManualLab) {
     crashLeader: () => press(lab, "crashNode", { node: leader }),
     submit: (text: string) => lab.run("raftLab.submitEntry", { text }, calledBy("panel")),
     cancel: () => lab.panel.onMessage({ kind: "cancelEntries" }),
-    headline: () => createHeadline(lab.panel.session?.opened().picture ?? assert.fail(), inEnglish),
+    headline: () => createHeadline(lab.panel.session?.opened().picture ?? assert.fail()),
     messages: () => lab.host.shown.filter(({ kind }) => kind === "message").map(({ text }) => text),
     async storedAfterRestart() {
       await press(lab, "restartNode", { all: true });

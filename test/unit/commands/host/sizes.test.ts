@@ -2,7 +2,6 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { pickSize } from "../../../../src/commands/host/sizes.ts";
 import type { PickItem } from "../../../../src/commands/index.ts";
-import { inEnglish } from "../../../../src/views/wording/sentences/index.ts";
 
 /** Chooses these labels in turn, and then presses Enter. */
 async function choosing(preferred: number, ...labels: string[]) {
@@ -10,7 +9,6 @@ async function choosing(preferred: number, ...labels: string[]) {
   const chosen = await pickSize(
     { title: "", placeholder: "", preferred },
     {
-      t: inEnglish,
       pickOne({ items, active }) {
         const wanted = labels[lists.push(items) - 1];
         return Promise.resolve(items.find(({ label }) => label === wanted) ?? active);

@@ -5,7 +5,6 @@ import { join } from "node:path";
 import type { TestContext } from "node:test";
 import { runningCluster } from "../../../../src/commands/lab/running-cluster.ts";
 import { openLiveSource, type LiveCluster } from "../../../../src/sources/live/index.ts";
-import { inEnglish } from "../../../../src/views/wording/sentences/index.ts";
 import { scriptedContext } from "../scripted-host.ts";
 
 const never = new AbortController().signal;
@@ -36,7 +35,7 @@ export async function newLab(
           ...options,
         });
         opened.push(source.control);
-        return runningCluster(source, source.control, inEnglish);
+        return runningCluster(source, source.control);
       },
     });
   return { lab, parts: commandContext, start, opened, folder };

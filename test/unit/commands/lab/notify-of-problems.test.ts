@@ -1,13 +1,12 @@
 import assert from "node:assert/strict";
 import { mock, test } from "node:test";
 import { notifyOfProblems } from "../../../../src/commands/index.ts";
-import { inEnglish } from "../../../../src/views/wording/sentences/index.ts";
 import { ScriptedHost } from "../scripted-host.ts";
 
 /** The notifications for one finding, while the panel is in this state. */
 function notifiedWith(panel: object): readonly string[] {
   const host = new ScriptedHost();
-  const format = { t: inEnglish, nameOf: (id: string) => id };
+  const format = { nameOf: (id: string) => id };
   const running = { run: "ours", history: { isObserved: false }, format };
   const what = { text: "Two nodes lead.", certainty: "proved" };
   const lab = {

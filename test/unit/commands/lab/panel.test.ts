@@ -2,7 +2,6 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { runningCluster } from "../../../../src/commands/lab/running-cluster.ts";
 import type { RunSink } from "../../../../src/run/index.ts";
-import { inEnglish } from "../../../../src/views/wording/sentences/index.ts";
 import { diagnosis } from "../../../support/diagnoses.ts";
 import { observedRun } from "../../../support/observed-run.ts";
 import { scriptedContext } from "../scripted-host.ts";
@@ -20,8 +19,7 @@ test("nodes that stop with a diagnosis are shown at its moment", async (context)
       into.describe({ diagnoses: [{ ...diagnosis, seq: 9 }] });
     },
   };
-  const open = () =>
-    Promise.resolve(Reflect.apply(runningCluster, undefined, [source, null, inEnglish]));
+  const open = () => Promise.resolve(Reflect.apply(runningCluster, undefined, [source, null]));
   await lab.start({ open, signal: new AbortController().signal });
   assert.equal(panel.session?.isPast, false);
   await lab.stop();

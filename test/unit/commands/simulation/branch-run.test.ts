@@ -24,7 +24,6 @@ import { observedEventKinds } from "../../../../src/rules/checks/index.ts";
 import { observedRun } from "../../../support/observed-run.ts";
 import { until } from "../../../support/until.ts";
 import { finishedRun } from "../../../support/finished-run.ts";
-import { inEnglish } from "../../../../src/views/wording/sentences/index.ts";
 import { contextWithTour } from "../../../features/teaching/unit/commands/tour/context-with-tour.ts";
 import { longTest } from "../../../support/long-test.ts";
 
@@ -130,7 +129,7 @@ longTest(
           fileFailed,
         } as const;
         const source = await openLiveSource({ ...options, signal });
-        return runningCluster(source, source.control, inEnglish);
+        return runningCluster(source, source.control);
       },
     });
     await hasLeader(own);
@@ -239,7 +238,7 @@ test("a tab that is updated after every event names a Heal, and keeps the name o
       original,
       { id: 1, name: "", history, origin: { of: { ...original, history }, seq: history.count } },
     ];
-    const list = new RunList(history, { t: inEnglish, nameOf: (id) => id });
+    const list = new RunList(history, { nameOf: (id) => id });
     const changeAfter = (action: Action, millis: number) => {
       simulator.act(action.kind, action);
       simulator.runUntil(simulator.now + millis);

@@ -5,7 +5,6 @@ import { futureKey, type Future } from "../../../../src/run/history/index.ts";
 import { RandomGenerator } from "../../../../src/sources/simulator/index.ts";
 import type { TraceEvent } from "../../../../src/trace/index.ts";
 import { createHeadline } from "../../../../src/views/panel/cluster/headline.ts";
-import { inEnglish } from "../../../../src/views/wording/sentences/index.ts";
 import { runsFewerCases } from "../../../support/case-count.ts";
 import { nodesIn } from "../../../support/claims/oracle.ts";
 import { moveKinds, trueKindOfMove } from "../../../support/claims/plan-oracles.ts";
@@ -21,7 +20,7 @@ function pictureAt({ panel }: ManualLab, seq?: number) {
   const { picture } = session.opened();
   session.goLive();
   const rows = (picture.episodes ?? []).filter(({ saidAt }) => saidAt <= picture.clock.seq);
-  return { notes: createHeadline(picture, inEnglish).notes, rows };
+  return { notes: createHeadline(picture).notes, rows };
 }
 
 /** The events of the plan's actions, one list for each move. The ids of one move differ only after the dot. */

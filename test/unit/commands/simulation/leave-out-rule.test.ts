@@ -9,7 +9,7 @@ import { RunWatcher } from "../../../../src/run/index.ts";
 import { Simulator, weatherForPreset } from "../../../../src/sources/simulator/index.ts";
 import { leaderIn } from "../../../../src/trace/index.ts";
 import { PanelSession, sessionOptionsOf } from "../../../../src/views/presenter/index.ts";
-import { scriptedContext, ScriptedHost } from "../scripted-host.ts";
+import { scriptedContext } from "../scripted-host.ts";
 
 // A student who does what the panel says must see the violation that it promises.
 
@@ -196,7 +196,7 @@ const moves: { readonly [Id in RuleId]?: (student: Student) => void } = {
 };
 
 test("every experiment with moves is tried here", () => {
-  const all = omittedRuleExperiments(new ScriptedHost());
+  const all = omittedRuleExperiments();
   const told = rules.map(({ id }) => id).filter((id) => all[id].moves !== undefined);
   assert.deepEqual(told.toSorted(), Object.keys(moves).toSorted());
 });

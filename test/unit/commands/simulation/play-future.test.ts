@@ -7,7 +7,6 @@ import { runningCluster } from "../../../../src/commands/lab/running-cluster.ts"
 import { futureKey } from "../../../../src/run/history/index.ts";
 import { openLiveSource } from "../../../../src/sources/live/index.ts";
 import { leaderIn } from "../../../../src/trace/index.ts";
-import { inEnglish } from "../../../../src/views/wording/sentences/index.ts";
 import { until } from "../../../support/until.ts";
 import { clickLink, passUntil, press, withManualLab, type ManualLab } from "../manual-lab.ts";
 import { scriptedContext } from "../scripted-host.ts";
@@ -63,7 +62,7 @@ longTest(
           fileFailed,
         } as const;
         const source = await openLiveSource({ ...options, signal });
-        return runningCluster(source, source.control, inEnglish);
+        return runningCluster(source, source.control);
       },
     });
     const { running: own, follower } = await settled(commands);

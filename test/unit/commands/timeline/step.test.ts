@@ -7,7 +7,6 @@ import { RandomGenerator } from "../../../../src/sources/simulator/index.ts";
 import { leaderIn } from "../../../../src/trace/index.ts";
 import { createHeadline } from "../../../../src/views/panel/cluster/headline.ts";
 import { episodeItems } from "../../../../src/views/panel/events/list-items.ts";
-import { inEnglish } from "../../../../src/views/wording/sentences/index.ts";
 import { caseCount } from "../../../support/case-count.ts";
 import { longTest } from "../../../support/long-test.ts";
 import { until } from "../../../support/until.ts";
@@ -323,7 +322,7 @@ test("a Step says what it did, as Step Back does, and what the leader waits for"
   const stepped = picture();
   assert.match(stepped.event?.text ?? "", /^node\d appends x=1 at index 2$/);
   assert.equal(episodeItems(stepped.episodes ?? [], stepped).at(-1)?.seq, stepped.event?.seq);
-  assert.deepEqual(createHeadline(stepped, inEnglish).notes, [
+  assert.deepEqual(createHeadline(stepped).notes, [
     `x=1 is on 3 nodes, not committed yet: ${leader.replace("n", "node")} waits for a reply.`,
     "The cluster can survive 1 crash.",
   ]);

@@ -9,14 +9,6 @@ export function standInForVscode(): void {
 }
 
 const vscode = `
-  export const l10n = {
-    t(message, ...values) {
-      return message.replace(/\\{(\\d+)\\}/g, (_, index) => {
-        if (!(index in values)) throw new Error("no value for {" + index + "} in " + message);
-        return String(values[index]);
-      });
-    },
-  };
   // Named by files that tests load, and used by none of what they call.
   export const commands = {}, debug = {}, env = {}, languages = {}, window = {}, workspace = {}, Uri = {};
   export const ConfigurationTarget = {}, DiagnosticSeverity = {}, FileType = {};

@@ -60,7 +60,7 @@ test("the page may ask for what it knows, and for nothing else", () => {
 });
 
 test("lines that follow come to those that are there; other lines replace them", () => {
-  const opened = { kind: "opened", metadata, before: [], strings: {} } as const;
+  const opened = { kind: "opened", metadata, before: [] } as const;
   const first = nodeOutputModelAfter({ kind: "loading" }, { ...opened, lines: [line(0)] });
   const second = nodeOutputModelAfter(first, { kind: "changed", metadata, lines: [line(1)] });
   const third = nodeOutputModelAfter(second, { ...opened, lines: [line(9)] });

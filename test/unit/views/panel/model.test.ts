@@ -123,27 +123,18 @@ test("an opened picture of the same run keeps what is selected; a closed one for
   const selection = { kind: "node", node: "n1" } as const;
   const opened = applyPanelUpdate(
     { ...loadingPanelModel, run: "a", selection },
-    { kind: "opened", run: "a", picture: picture([]), strings: {} },
+    { kind: "opened", run: "a", picture: picture([]) },
   );
   assert.equal(opened.phase, "open");
   assert.equal(opened.selection, selection);
-  const closed = applyPanelUpdate(opened, {
-    kind: "closed",
-    why: "noCluster",
-    strings: { a: "b" },
-  });
-  assert.deepEqual(closed, {
-    ...loadingPanelModel,
-    phase: "closed",
-    closedBecause: "noCluster",
-    strings: { a: "b" },
-  });
+  const closed = applyPanelUpdate(opened, { kind: "closed", why: "noCluster" });
+  assert.deepEqual(closed, { ...loadingPanelModel, phase: "closed", closedBecause: "noCluster" });
 });
 
 test("another run begins without what was selected in the one before", () => {
   const selection = { kind: "message", id: 7 } as const;
   const before = { ...loadingPanelModel, run: "a", selection };
-  const update = { kind: "opened", picture: picture([]), strings: {} } as const;
+  const update = { kind: "opened", picture: picture([]) } as const;
   assert.equal(applyPanelUpdate(before, { ...update, run: "a" }).selection, selection);
   assert.equal(applyPanelUpdate(before, { ...update, run: "b" }).selection, null);
 });
@@ -158,7 +149,7 @@ test("a seed that runs again keeps the selected node, or selects the node at fau
   const selectedAfter = (selection: PanelModel["selection"], seed: string) =>
     applyPanelUpdate(
       { ...loadingPanelModel, run: "a", picture: ofSeed("7"), selection },
-      { kind: "opened", run: "b", picture: ofSeed(seed), strings: {} },
+      { kind: "opened", run: "b", picture: ofSeed(seed) },
     ).selection;
   const first = { kind: "node", node: "n0" } as const;
   assert.equal(selectedAfter(first, "7"), first);
@@ -178,12 +169,7 @@ test("a diagnosis selects the node at fault when it comes, and only then", () =>
   );
   assert.deepEqual(failed.selection, { kind: "node", node: "c" });
   assert.equal(applyPanelUpdate({ ...failed, selection }, update).selection, selection);
-  const reopened = {
-    kind: "opened",
-    run: "a",
-    picture: { ...running, source },
-    strings: {},
-  } as const;
+  const reopened = { kind: "opened", run: "a", picture: { ...running, source } } as const;
   assert.equal(
     applyPanelUpdate({ ...loadingPanelModel, run: "a", selection }, reopened).selection,
     selection,
@@ -202,13 +188,11 @@ test("a refusal is kept until the next picture", () => {
     kind: "opened",
     run: "a",
     picture: picture([]),
-    strings: {},
   });
   const refused = applyPanelUpdate(opened, { kind: "refused", text: "no" });
   assert.equal(refused.refusal, "no");
   assert.equal(
-    applyPanelUpdate(refused, { kind: "opened", run: "a", picture: picture([]), strings: {} })
-      .refusal,
+    applyPanelUpdate(refused, { kind: "opened", run: "a", picture: picture([]) }).refusal,
     null,
   );
 });
@@ -245,7 +229,6 @@ test("the story shows a new selection until the user acts, but follows a message
       kind: "opened",
       run: "1",
       picture: shown,
-      strings: {},
     });
     const after = applyPanelUpdate(withSelection(opened, selection), { kind: "changed", change });
     assert.equal(after.selection, selection);

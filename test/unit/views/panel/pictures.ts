@@ -3,7 +3,6 @@ import {
   createHeadline,
   headlineText,
 } from "../../../../src/views/panel/cluster/headline.ts";
-import { createTranslator } from "../../../../src/views/wording/index.ts";
 import type {
   FlightPicture,
   NodePicture,
@@ -109,7 +108,6 @@ export function picture(
 
 /** The headline with all its possible notes, in the order of their importance. It shows the first two. */
 export function wholeHeadline(shown: PanelPicture): string {
-  const t = createTranslator({});
-  const notes = clusterNotes(shown, t).map(({ text }) => text);
-  return headlineText({ ...createHeadline(shown, t), notes }, t);
+  const notes = clusterNotes(shown).map(({ text }) => text);
+  return headlineText({ ...createHeadline(shown), notes });
 }

@@ -5,7 +5,6 @@ import {
   explainRunAsMarkdown,
   maxExplanationChars,
 } from "../../../../src/views/presenter/explain-run.ts";
-import { inEnglish } from "../../../../src/views/wording/sentences/index.ts";
 import type { ClusterHappening, NodeHappening, TraceEvent } from "../../../../src/trace/index.ts";
 import { diagnosis, undiagnosed } from "../../../support/diagnoses.ts";
 import { findingOf } from "../../../support/findings.ts";
@@ -58,7 +57,7 @@ function recorded(elections = 0): History {
 }
 
 const explain = (history: History) =>
-  explainRunAsMarkdown({ history, members: [], title: "TestReElection3A" }, inEnglish);
+  explainRunAsMarkdown({ history, members: [], title: "TestReElection3A" });
 
 test("an explanation names the test, its verdict, the broken rule, and the student's own fields", () => {
   const text = explain(recorded());
@@ -74,7 +73,7 @@ test("an explanation names the test, its verdict, the broken rule, and the stude
 test("a diagnosis is explained with its line, and before the tester's complaint", () => {
   const history = recorded();
   const diagnoses = [{ ...diagnosis, seq: history.count - 1 }, undiagnosed];
-  const text = explainRunAsMarkdown({ history, members: [], title: "A lab", diagnoses }, inEnglish);
+  const text = explainRunAsMarkdown({ history, members: [], title: "A lab", diagnoses });
   assert.deepEqual(text.split("\n\n").slice(2, 9), [
     "**What is wrong:** node 2 votes twice. (Raft paper §5.2)",
     "It happened at least 4 more times.",
@@ -89,7 +88,7 @@ test("a diagnosis is explained with its line, and before the tester's complaint"
 
 test("if the cause is not known, an explanation says so and blames no finding", () => {
   const explained = { history: recorded(), members: [], title: "", diagnoses: [undiagnosed] };
-  const text = explainRunAsMarkdown(explained, inEnglish);
+  const text = explainRunAsMarkdown(explained);
   assert.match(text, /\*\*The cause is not known\.\*\*\n\n- at the end, node 1 is down\n/);
   assert.doesNotMatch(text, /What is wrong/);
 });

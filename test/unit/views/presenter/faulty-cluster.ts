@@ -1,10 +1,10 @@
 import { paperTiming } from "../../../../src/raft/index.ts";
 import { fairWeather, Simulator } from "../../../../src/sources/simulator/index.ts";
 import type { TraceEvent } from "../../../../src/trace/index.ts";
-import { createNameLookup, inEnglish } from "../../../../src/views/wording/sentences/index.ts";
+import { createNameLookup } from "../../../../src/views/wording/sentences/index.ts";
 
 const cluster = new Simulator({ seed: 7, size: 3, timing: paperTiming, weather: stormy() });
-export const format = { t: inEnglish, nameOf: createNameLookup(cluster.members) };
+export const format = { nameOf: createNameLookup(cluster.members) };
 /** The events of three nodes on a bad network, with faults and refused actions. */
 export const events: TraceEvent[] = [];
 cluster.subscribe((event) => events.push(event));

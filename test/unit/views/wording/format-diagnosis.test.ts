@@ -3,18 +3,14 @@ import { test } from "node:test";
 import type { CauseParts } from "../../../../src/rules/index.ts";
 import { formatCauseParts } from "../../../../src/features/message-checks/observed/index.ts";
 import { parseDiagnosis } from "../../../../src/trace/index.ts";
-import {
-  createTranslator,
-  diagnosisHeadline,
-  diagnosisTexts,
-} from "../../../../src/views/wording/index.ts";
+import { diagnosisHeadline, diagnosisTexts } from "../../../../src/views/wording/index.ts";
 import { diagnosis } from "../../../support/diagnoses.ts";
 
 /** The lines of a saved diagnosis. Earlier releases have saved no `parts`. */
 function partsOf(text: string, fact?: string, parts?: CauseParts): readonly string[] {
   const cause = { ...diagnosis.cause, text, fact, parts, repeats: 0 };
   const read = parseDiagnosis(JSON.stringify({ ...diagnosis, cause })) ?? assert.fail();
-  return diagnosisTexts(read, createTranslator({}));
+  return diagnosisTexts(read);
 }
 
 test("each part of a cause has its line, whatever punctuation is in it", () => {
@@ -85,5 +81,5 @@ test("in an old diagnosis, only a long fact loses its details, and never a part 
 
 test("without a cause, the first line is the tester's complaint", () => {
   const complaint = "The test ended with: expected one leader";
-  assert.equal(diagnosisHeadline({ ...diagnosis, cause: null }, createTranslator({})), complaint);
+  assert.equal(diagnosisHeadline({ ...diagnosis, cause: null }), complaint);
 });

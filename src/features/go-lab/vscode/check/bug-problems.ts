@@ -1,10 +1,4 @@
-import {
-  Diagnostic,
-  DiagnosticRelatedInformation,
-  DiagnosticSeverity,
-  l10n,
-  Location,
-} from "vscode";
+import { Diagnostic, DiagnosticRelatedInformation, DiagnosticSeverity, Location } from "vscode";
 import type { FormattedResultItem } from "../../wording/index.ts";
 import { toEditorLocation, toEditorLocationAfterEdit } from "../editor-location.ts";
 import type { BugProblem } from "../problems.ts";
@@ -28,11 +22,11 @@ export async function bugProblems(
     const editorLocation =
       location && tests[0] ? await find(location, tests[0].lab) : ofTests[0]?.location;
     if (editorLocation === undefined) return [];
-    const text = [isOld ? l10n.t("Before your edit: {0}", fact) : fact, doubt].join("\n").trim();
+    const text = [isOld ? `Before your edit: ${fact}` : fact, doubt].join("\n").trim();
     const { Error: ofFailure, Warning: ofHidden, Information: ofOld } = DiagnosticSeverity;
     const severity = isOld ? ofOld : reach === "fails" ? ofFailure : ofHidden;
     const diagnostic = new Diagnostic(editorLocation.range, text, severity);
-    diagnostic.source = l10n.t("Raft Lab: Check My Lab");
+    diagnostic.source = "Raft Lab: Check My Lab";
     diagnostic.relatedInformation = ofTests;
     return [{ bug: causeKey, uri: editorLocation.uri, diagnostic }];
   });

@@ -1,6 +1,5 @@
 import {
   commands,
-  l10n,
   TestRunRequest,
   ViewColumn,
   window,
@@ -41,9 +40,9 @@ export const defaultCheckMode: CheckMode = { way: "own", millis: defaultCheckMin
 export function parseCheckMode(raw: unknown): CheckMode | Refused {
   const { way = "own", minutes = defaultCheckMinutes } = argumentFields(raw);
   if (way !== "own" && way !== "race" && way !== "real")
-    return refuse(l10n.t('The argument "way" must be "own", "race" or "real".'));
+    return refuse('The argument "way" must be "own", "race" or "real".');
   if (typeof minutes !== "number" || !Number.isFinite(minutes) || minutes <= 0)
-    return refuse(l10n.t("To limit a check, specify a number of minutes above 0."));
+    return refuse("To limit a check, specify a number of minutes above 0.");
   return { way, millis: minutes * 60_000 };
 }
 
@@ -126,7 +125,7 @@ export class CheckCommands implements Disposable {
     // The editor has the progress and the button that stops. A notification would only cover it.
     const running = this.#checked.run(lab, { ...mode, go: ready.go.path }, stopping.signal);
     this.#panel.show(lab.uri.toString());
-    showStatusWhile(l10n.t("Checking {0}", lab.name), running);
+    showStatusWhile(`Checking ${lab.name}`, running);
     await running.finally(() => listening?.dispose());
     return this.#resultAbout(lab);
   }
@@ -168,7 +167,7 @@ export class CheckCommands implements Disposable {
     const items = tests.map(({ item }) => item);
     if (result.checkResult.isReplayOnly) return controller.invalidateTestResults(items);
     const request = new TestRunRequest(items, [], undefined, false, true);
-    const run = controller.createTestRun(request, l10n.t("Check My Lab"), false);
+    const run = controller.createTestRun(request, "Check My Lab", false);
     await reportTestVerdicts(run, tests, result);
     run.end();
     if (isOld) controller.invalidateTestResults(items);

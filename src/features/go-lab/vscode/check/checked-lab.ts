@@ -1,6 +1,5 @@
 import { labResultOf, type LabCheck, type LabCheckResult } from "../../lab-check/index.ts";
 import { formatLabResult, type FormattedLabResult } from "../../wording/index.ts";
-import { t } from "../../../../hosts/vscode/ui/translate.ts";
 import type { StudentLab } from "../labs.ts";
 
 /** What a window knows about the check of one lab. */
@@ -26,5 +25,5 @@ export interface DisplayedLabResult {
 
 export function createDisplayedResult(check: LabCheck): DisplayedLabResult {
   const checkResult = labResultOf(check);
-  return { check, checkResult, formatted: formatLabResult(checkResult, t) };
+  return { check, checkResult, formatted: formatLabResult(checkResult) };
 }

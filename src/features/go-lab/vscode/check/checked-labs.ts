@@ -1,4 +1,4 @@
-import { EventEmitter, l10n, type Disposable, type ExtensionContext } from "vscode";
+import { EventEmitter, type Disposable, type ExtensionContext } from "vscode";
 import { failuresToReplay, withRun, type EndedRun, type LabCheck } from "../../lab-check/index.ts";
 import {
   CheckWorker,
@@ -125,9 +125,7 @@ export class CheckedLabs implements Disposable {
 
   async #run(lab: StudentLab, request: CheckRequest, signal: AbortSignal): Promise<CheckOutcome> {
     const isReplay = request.isReplayOnly === true;
-    const first = isReplay
-      ? l10n.t("Replaying the failures with your edit")
-      : l10n.t("Go is building the tests");
+    const first = isReplay ? "Replaying the failures with your edit" : "Go is building the tests";
     this.#change(lab, { progress: first, output: "", isReplay, ...(isReplay && { isOld: true }) });
     const onMessage = (message: CheckProgressMessage): void => {
       if (message.kind === "building") {
@@ -189,9 +187,9 @@ function keyOf({ uri }: StudentLab): string {
 
 /** `millis` is the time limit, which real time does not have. */
 function progressText(passed: number, millis: number | null): string {
-  if (millis === null) return l10n.t("Each test runs once in real time: {0}", clockText(passed));
-  if (passed >= millis) return l10n.t("Finishing the last runs: {0}", clockText(passed));
-  return l10n.t("Checking: {0} of {1}", clockText(passed), clockText(millis));
+  if (millis === null) return `Each test runs once in real time: ${clockText(passed)}`;
+  if (passed >= millis) return `Finishing the last runs: ${clockText(passed)}`;
+  return `Checking: ${clockText(passed)} of ${clockText(millis)}`;
 }
 
 function clockText(millis: number): string {

@@ -1,4 +1,4 @@
-import { l10n, ViewColumn, window, workspace, type Disposable, type WebviewPanel } from "vscode";
+import { ViewColumn, window, workspace, type Disposable, type WebviewPanel } from "vscode";
 import { testsWithoutResult } from "../../lab-check/index.ts";
 import {
   decodeLabResultRequest,
@@ -97,7 +97,7 @@ export class LabResultPanel implements Disposable {
 }
 
 function titleOf(): string {
-  return l10n.t("Check My Lab");
+  return "Check My Lab";
 }
 
 function resultUpdateOf(shown: CheckedLab, canReplay: boolean): LabResultUpdate {
@@ -111,10 +111,7 @@ function resultUpdateOf(shown: CheckedLab, canReplay: boolean): LabResultUpdate 
     isRunning: progress !== null,
     output: isReplay ? "" : output,
     buttons: buttonsOf(shown),
-    labels: {
-      debug: l10n.t("Debug This Moment"),
-      show: l10n.t("Show on the Cluster Panel"),
-    },
+    labels: { debug: "Debug This Moment", show: "Show on the Cluster Panel" },
   };
 }
 
@@ -124,24 +121,24 @@ function statusOf(
 ): string {
   if (progress !== null) return progress.charAt(0).toUpperCase() + progress.slice(1);
   if (output !== "" && isReplay && isOld)
-    return l10n.t("Your code does not build yet. The next save tries again.");
+    return "Your code does not build yet. The next save tries again.";
   if (output !== "" && !isReplay) {
     return isOld
-      ? l10n.t("Go could not build the tests, so this result is out of date.")
-      : l10n.t("Go could not build the tests.");
+      ? "Go could not build the tests, so this result is out of date."
+      : "Go could not build the tests.";
   }
-  if (result === null) return l10n.t("Your lab is not checked yet.");
-  if (isOld) return l10n.t("This result is out of date: your code has changed.");
-  return canReplay ? l10n.t("Each save replays the failures while this tab is open.") : "";
+  if (result === null) return "Your lab is not checked yet.";
+  if (isOld) return "This result is out of date: your code has changed.";
+  return canReplay ? "Each save replays the failures while this tab is open." : "";
 }
 
 function buttonsOf({ result, isOld, progress }: CheckedLab): LabResultUpdate["buttons"] {
-  if (progress !== null) return [{ action: "stop", label: l10n.t("Stop"), isPrimary: false }];
-  if (result === null) return [{ action: "own", label: l10n.t("Check My Lab"), isPrimary: true }];
+  if (progress !== null) return [{ action: "stop", label: "Stop", isPrimary: false }];
+  if (result === null) return [{ action: "own", label: "Check My Lab", isPrimary: true }];
   if (isOld || result.checkResult.isReplayOnly)
-    return [{ action: "own", label: l10n.t("Check Again"), isPrimary: true }];
-  const labels = { race: l10n.t("Check with -race"), real: l10n.t("Run in Real Time") };
-  const more = { action: "own", label: l10n.t("Run More Seeds") } as const;
+    return [{ action: "own", label: "Check Again", isPrimary: true }];
+  const labels = { race: "Check with -race", real: "Run in Real Time" };
+  const more = { action: "own", label: "Run More Seeds" } as const;
   if (testsWithoutResult(result.checkResult).length > 0) {
     return [
       { ...more, isPrimary: result.checkResult.bugs.length === 0 },

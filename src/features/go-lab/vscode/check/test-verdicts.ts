@@ -1,8 +1,7 @@
-import { l10n, TestMessage, type TestRun } from "vscode";
+import { TestMessage, type TestRun } from "vscode";
 import type { EndedRun } from "../../lab-check/index.ts";
 import { endedRunIn, seedText, type TestsResult } from "../../index.ts";
 import { testResultText } from "../../wording/index.ts";
-import { t } from "../../../../hosts/vscode/ui/translate.ts";
 import { toEditorLocation } from "../editor-location.ts";
 import type { LabTest } from "../test-tree.ts";
 import type { TestMode } from "../test-mode-choice.ts";
@@ -20,7 +19,7 @@ export async function failureMessageFor(
   );
   const lines = [
     ...items.map(({ heading, bug }) => `${heading} ${bug?.fact ?? ""}`.trim()),
-    l10n.t("{0}, in all runs of this code: {1}.", name, testResultText(test, t)),
+    `${name}, in all runs of this code: ${testResultText(test)}.`,
   ];
   const message = new TestMessage(lines.join("\n"));
   const sourceLocation = items[0]?.bug?.location;

@@ -1,4 +1,4 @@
-import { debug, l10n, window } from "vscode";
+import { debug, window } from "vscode";
 import { argumentFields } from "../../../../commands/index.ts";
 import { errorText } from "../../../../platform/node/index.ts";
 import { lastWriteRequest, type LastWriteArguments } from "../../index.ts";
@@ -10,12 +10,12 @@ import { expressionAt } from "./expression-at.ts";
 export async function goToLastWrite(raw: unknown): Promise<Refused | undefined> {
   const { activeDebugSession: session, activeStackItem: item } = debug;
   if (session?.type !== debuggerType) {
-    return refuse(l10n.t("Debug a moment or a seed first, and wait until the debugger stops."));
+    return refuse("Debug a moment or a seed first, and wait until the debugger stops.");
   }
   const { variable } = argumentFields(raw);
   const expression = variable === undefined ? expressionInEditor() : expressionOf(variable);
   if (expression === "") {
-    return refuse(l10n.t("Choose a field of your Raft, such as rf.votedFor."));
+    return refuse("Choose a field of your Raft, such as rf.votedFor.");
   }
   const frame = item !== undefined && "frameId" in item ? { frameId: item.frameId } : {};
   try {

@@ -2,7 +2,6 @@ import {
   commands,
   debug,
   DebugAdapterInlineImplementation,
-  l10n,
   ViewColumn,
   window,
   workspace,
@@ -111,7 +110,7 @@ export class SeedDebugger {
     const debugged = this.#debugged;
     // A launch.json can name our debugger, but not the programs that it runs.
     if (debugged === undefined || session.configuration["order"] !== debugged.id) {
-      throw new Error(l10n.t("Start this debugger with Debug This Moment, or Debug above a test."));
+      throw new Error("Start this debugger with Debug This Moment, or Debug above a test.");
     }
     const { extension, panel } = this.#context;
     const { launch, run, shown, arrived } = debugged;
@@ -126,7 +125,7 @@ export class SeedDebugger {
     });
     void adapter.ended
       .catch((error: unknown) => {
-        notify("error", l10n.t("The debugger has failed: {0}", errorText(error)), []);
+        notify("error", `The debugger has failed: ${errorText(error)}`, []);
         void debug.stopDebugging(session);
       })
       .finally(() => {

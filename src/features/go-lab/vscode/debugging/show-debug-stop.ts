@@ -1,4 +1,3 @@
-import { l10n } from "vscode";
 import { unreachable } from "../../../../raft/index.ts";
 import { momentOfStatement } from "../../../../run/history/index.ts";
 import type { Run } from "../../../../run/index.ts";
@@ -22,18 +21,12 @@ export function showDebugStop(
 function departureText(difference: NonNullable<DebugStop["difference"]>): string {
   switch (difference) {
     case "valueSet":
-      return l10n.t(
-        "You have set a value, so this is no longer the same run. The panel follows again if you step back.",
-      );
+      return "You have set a value, so this is no longer the same run. The panel follows again if you step back.";
     case "codeEdited":
-      return l10n.t(
-        "You have edited the code, so it is no longer the same run. Run this seed again, and debug the new run.",
-      );
+      return "You have edited the code, so it is no longer the same run. Run this seed again, and debug the new run.";
     case "otherGo":
     case "otherRun":
-      return l10n.t(
-        "The debugger is not in the same run as the panel. Run this seed again, and debug the new run.",
-      );
+      return "The debugger is not in the same run as the panel. Run this seed again, and debug the new run.";
     default:
       return unreachable(difference);
   }

@@ -1,4 +1,3 @@
-import type { Translate } from "../../../../views/wording/index.ts";
 import type { Task } from "../../marking/index.ts";
 import { markReport } from "../../marking/node/index.ts";
 import type { ReportScorer } from "../../report/index.ts";
@@ -8,11 +7,7 @@ import { defaultLabTask, labStepTitle } from "../steps.ts";
 import { catchUpInReport } from "./report-progress.ts";
 
 /** Marks reports as the teacher will, and names and ticks the steps as the list does. */
-export function reportScorer(
-  t: Translate,
-  task: Task = defaultLabTask,
-  isOwnProgram = false,
-): ReportScorer {
+export function reportScorer(task: Task = defaultLabTask, isOwnProgram = false): ReportScorer {
   return async (html) => {
     const bytes = Buffer.from(html);
     const requirements = await markReport(bytes, task);
@@ -21,7 +16,7 @@ export function reportScorer(
       const isOpen =
         lacksCatchUp(id, catchUp) || (id === "agree" && !areLogsWorthSeeing({ requirements }));
       return {
-        title: labStepTitle(id, task, t, isOwnProgram),
+        title: labStepTitle(id, task, isOwnProgram),
         points,
         maxPoints: most,
         isDone: verdict === "met" && !isOpen,

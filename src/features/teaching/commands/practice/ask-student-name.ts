@@ -7,27 +7,26 @@ export async function askStudentName(
   host: Host,
   why?: string,
 ): Promise<string | undefined> {
-  const { t } = host;
   const answer = await host.askText({
-    title: t("Your Name"),
+    title: "Your Name",
     prompt:
       why ??
       (known === ""
-        ? t("Your questions are generated from your name. Use the same name as on your other work.")
-        : t("Use the same name as on your other work. Your answers so far are kept.")),
-    placeholder: t("First name and last name"),
+        ? "Your questions are generated from your name. Use the same name as on your other work."
+        : "Use the same name as on your other work. Your answers so far are kept."),
+    placeholder: "First name and last name",
     value: known,
-    validate: (name) => validateName(name, host),
+    validate: (name) => validateName(name),
     button: null,
   });
   return answer?.text;
 }
 
-function validateName(name: string, { t }: Host): TextValidation {
+function validateName(name: string): TextValidation {
   if (name.length > answerLimits.name) {
-    const message = t("A name can have at most {0} characters.", answerLimits.name);
+    const message = `A name can have at most ${answerLimits.name} characters.`;
     return { isAcceptable: false, message: { message, severity: "error" } };
   }
-  const refusal = t("Type your name.");
+  const refusal = "Type your name.";
   return { isAcceptable: nameKey(name) !== "", message: undefined, refusal };
 }

@@ -47,15 +47,13 @@ export class PracticeGuide {
   readonly session: PracticeSession;
 
   constructor(host: Host, practiceHost: PracticeHost) {
-    const { t } = host;
     this.#host = host;
     this.#practiceHost = practiceHost;
     this.session = new PracticeSession({
-      t,
       ownStorage: practiceHost.ownStorage,
       hasDownload: practiceHost.download !== undefined,
       look: practiceHost.look,
-      changed: (status, screen) => practiceHost.show(courseOutlineOf(status, t), screen),
+      changed: (status, screen) => practiceHost.show(courseOutlineOf(status), screen),
     });
   }
 
@@ -69,7 +67,7 @@ export class PracticeGuide {
     if (wanted.kind === "exercise") return await this.#go(exerciseNamed(wanted.id), status);
     if (wanted.kind === "lesson") {
       if (isLessonId(wanted.id)) return await this.#playLesson(wanted.id);
-      return host.refuse(host.t("There is no lesson “{0}”.", wanted.id));
+      return host.refuse(`There is no lesson “${wanted.id}”.`);
     }
     if (wanted.kind === "name")
       await this.#storeName(await askStudentName(status.answers.name, host));
@@ -97,9 +95,8 @@ export class PracticeGuide {
   async answersToSubmit(): Promise<PracticeAnswers | undefined> {
     const { answers, asked } = await this.session.refresh();
     if (asked.length === 0 || answers.name !== "") return answers;
-    const why = this.#host.t(
-      "Your name goes into the file that you hand in. Use the same name as on your other work.",
-    );
+    const why =
+      "Your name goes into the file that you hand in. Use the same name as on your other work.";
     if (!(await this.#storeName(await askStudentName("", this.#host, why)))) return undefined;
     return (await this.session.refresh()).answers;
   }
@@ -116,20 +113,20 @@ export class PracticeGuide {
   ): Promise<Practised | Refused | undefined> {
     if (item.kind === "lesson") return await this.#playLesson(item.id);
     const [host, practiceHost] = [this.#host, this.#practiceHost];
-    const row = rowOfItem(courseOutlineOf(status, host.t), item);
+    const row = rowOfItem(courseOutlineOf(status), item);
     if (row !== undefined) practiceHost.select(row, opensOutline);
     const visit = ++this.#visits;
     if (!(await this.#hasName(item, status))) {
       // After a double click, the second prompt for the name has closed the first one.
       if (visit !== this.#visits) return undefined;
-      const text = host.t("These questions count for your task, so they need your name.");
-      const again = { label: host.t("Enter My Name"), command: "raftLab.practise" } as const;
+      const text = "These questions count for your task, so they need your name.";
+      const again = { label: "Enter My Name", command: "raftLab.practise" } as const;
       return host.refuse(text, { ...again, argument: item.id });
     }
     const last = practiceHost.lastState?.();
     const made = last?.exercise.id === item.id ? last.moves : undefined;
     if (!(await this.session.open(item, made))) {
-      return host.refuse(host.t("There is no puzzle and no kind of question “{0}”.", item.id));
+      return host.refuse(`There is no puzzle and no kind of question “${item.id}”.`);
     }
     practiceHost.reveal();
     return item;

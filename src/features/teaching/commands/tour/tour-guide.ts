@@ -26,13 +26,12 @@ export class TourGuide {
 
   /** Makes a new tour, and shows its first beat. */
   async start(host: Host, isPaperLesson = false): Promise<Tour> {
-    const { t } = host;
     const sources: readonly RunSource<unknown>[] = isPaperLesson
-      ? [paperTourSource(t, host.has("raftLab.startCluster"))]
-      : tourSources(t);
+      ? [paperTourSource(host.has("raftLab.startCluster"))]
+      : tourSources();
     const runs = sources.map((source) => new Run(source));
     for (const run of runs) await run.start(new AbortController().signal);
-    const end = { points: tourTakeaways(t), onChapterEnd: this.#onChapterEnd };
+    const end = { points: tourTakeaways(), onChapterEnd: this.#onChapterEnd };
     const tour = new Tour({ runs, panel: this.#panel, ...(!isPaperLesson && { end }) });
     tour.visit(0);
     this.#panel.refresh();

@@ -1,4 +1,3 @@
-import { createTranslator } from "../../../../views/wording/index.ts";
 import { addToGroup } from "../../../../platform/index.ts";
 import {
   answersFileName,
@@ -68,8 +67,6 @@ export function listPracticeItems(
   ];
 }
 
-const english = createTranslator({});
-
 function markedPuzzle(
   puzzle: PracticeTask["puzzles"][number],
   { answers, isDamaged }: AnswersEvidence,
@@ -82,7 +79,7 @@ function markedPuzzle(
       ? { ...item, verdict: "notJudged", reason: "No moves could be read." }
       : { ...item, reason: "No moves were handed in." };
   }
-  const { isWon, result: reason } = replayPuzzle(puzzle, moves, english);
+  const { isWon, result: reason } = replayPuzzle(puzzle, moves);
   return isWon ? { ...item, verdict: "met", points: most, reason } : { ...item, reason };
 }
 

@@ -1,4 +1,4 @@
-/** The lab as a list. Its texts are translated already, so the page only draws them. */
+/** The lab as a list. The page only draws its texts. */
 export interface Checklist {
   /** Only if the workspace needs trust, or has a Raft of the student's own. That comes first, and the list gets a heading. */
   readonly lead?: { readonly projects: readonly ChecklistProject[]; readonly heading: string };

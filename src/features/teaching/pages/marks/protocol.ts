@@ -1,12 +1,7 @@
-import type { Translations } from "../../../../views/wording/index.ts";
-
-export type { Translations };
-
 /** An update from the extension host to the page. */
 export type MarksUpdate = {
   readonly kind: "marked";
   readonly marks: Marks;
-  readonly strings: Translations;
 };
 
 export interface Marks {

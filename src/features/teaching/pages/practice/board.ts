@@ -1,7 +1,7 @@
 import type { LogIndex, Message, NodeId, Role, Term } from "../../../../raft/index.ts";
 import type { CitedSentence } from "../../../../views/wording/index.ts";
 
-/** A cluster at rest, as a puzzle or a question shows it. Its texts are translated already. */
+/** A cluster at rest, as a puzzle or a question shows it. */
 export interface Board {
   readonly nodes: readonly BoardNode[];
   /** The messages that wait for the player, oldest first. */

@@ -1,6 +1,5 @@
 import { render } from "lit";
 import { connectToHost } from "../../../../views/frame/view/index.ts";
-import { createTranslator } from "../../../../views/wording/index.ts";
 import { announcementOf, frameAnnouncement } from "./announcement.ts";
 import {
   answeredPartCount,
@@ -50,7 +49,7 @@ class Page {
 
   #receive(update: PracticeUpdate): void {
     const before = this.#update?.screen;
-    const { screen, strings } = update;
+    const { screen } = update;
     this.#update = update;
     this.#state = pageStateAfter(this.#state, before, screen);
     const focus = this.#focusAfter(before, screen);
@@ -58,7 +57,7 @@ class Page {
     if (focus === "title" || focus === "win" || focus === "play") this.#main.scrollTop = 0;
     this.#draw(focus);
     this.#showNewMessages();
-    this.#announce(announcementOf(before, screen, createTranslator(strings)));
+    this.#announce(announcementOf(before, screen));
     this.#playOn();
   }
 
@@ -81,9 +80,9 @@ class Page {
     if (this.#update === undefined) return;
     const { frame } = this.#state;
     this.#state = { ...this.#state, ...change };
-    const { screen, strings } = this.#update;
+    const { screen } = this.#update;
     if (screen.film !== null && this.#state.frame !== frame) {
-      this.#announce(frameAnnouncement(screen.film, this.#state.frame, createTranslator(strings)));
+      this.#announce(frameAnnouncement(screen.film, this.#state.frame));
     }
     this.#draw(focus);
     if (screen.film !== null) this.#showNewMessages();
@@ -144,7 +143,6 @@ class Page {
       page: { width: innerWidth / scale, height: innerHeight / scale },
       ring: this.#ring,
       hidden: this.#hidden,
-      t: createTranslator(this.#update.strings),
       send: (action) => this.#send(action),
       change: (change, focus) => this.#change(change, focus),
     });

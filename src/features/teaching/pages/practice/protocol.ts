@@ -1,4 +1,4 @@
-import type { CitedSentence, Translations } from "../../../../views/wording/index.ts";
+import type { CitedSentence } from "../../../../views/wording/index.ts";
 import type { Board, BoardFrame, BoardSpot, Film } from "./board.ts";
 
 // The messages between the practice page and the extension host. The host decides everything; the page
@@ -6,7 +6,6 @@ import type { Board, BoardFrame, BoardSpot, Film } from "./board.ts";
 
 export interface PracticeUpdate {
   readonly screen: PracticeScreen;
-  readonly strings: Translations;
 }
 
 export interface PracticeScreen {

@@ -1,5 +1,3 @@
-import type { Translations } from "../../../../views/wording/index.ts";
-
 /** An update from the host to the page. */
 export type ReportUpdate =
   | ShownReport
@@ -30,7 +28,6 @@ export interface ShownReport {
   readonly isReadOnly: boolean;
   /** Whether the file embeds a run, node files or practice, so that it can be marked alone. */
   readonly carries: boolean;
-  readonly strings: Translations;
 }
 
 export const fieldKinds = ["name", "date", "studentNumber", "answer", "earlierAnswer"] as const;

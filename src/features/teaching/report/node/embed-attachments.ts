@@ -15,7 +15,6 @@ import {
   type EmbeddedFile,
   type OpenedHistoryPart,
 } from "../../../../sources/saved/index.ts";
-import type { Translate } from "../../../../views/wording/index.ts";
 import { answersFileName, includesAllAnswers, readAnswers } from "../../answers/index.ts";
 import { runWithoutPaths } from "../without-paths.ts";
 import type { EarlierTaskRun, OriginalFiles } from "./read-report-source.ts";
@@ -41,7 +40,6 @@ interface FilesToEmbed extends OriginalFiles {
  */
 export async function embedAttachments(
   { files, run, hasOtherLogs, answers, parts = [], earlierTasks = [] }: FilesToEmbed,
-  t: Translate,
   room: number = embedLimits.pageBytes,
 ): Promise<ReportAttachments> {
   const ofAnswers =
@@ -58,16 +56,15 @@ export async function embedAttachments(
   const ofHistory = await packedHistory(parts, left);
   const ofTasks = await packedTasks(earlierTasks, left - lengthOf(ofRun ?? []));
   const leftOut = [
-    ofTasks === null &&
-      t("The runs of the earlier tasks are too long to be packed into this report."),
+    ofTasks === null && "The runs of the earlier tasks are too long to be packed into this report.",
     ofHistory.length < parts.length &&
-      t("Not all runs fit into this report. Hand in the cluster's folder, too."),
+      "Not all runs fit into this report. Hand in the cluster's folder, too.",
     ofNodes === null &&
-      t("The node files are too large to be packed into this report. Hand them in separately."),
+      "The node files are too large to be packed into this report. Hand them in separately.",
     ofRun === null &&
-      t("The run is too long to be packed into this report. Save it, and hand it in separately."),
+      "The run is too long to be packed into this report. Save it, and hand it in separately.",
     hasOtherLogs &&
-      t("The logs of other programs are not packed into this report. Hand them in separately."),
+      "The logs of other programs are not packed into this report. Hand them in separately.",
   ].filter((each) => each !== false);
   // Otherwise the marking would take this for a report that was written without a cluster.
   const lack = answers !== undefined && leftOut.length > 0 ? [omittedFilesMarkerHtml] : [];

@@ -11,14 +11,12 @@ import {
   NoTemporaryFolder,
   writeAtomically,
 } from "../../../../platform/node/index.ts";
-import type { Translate } from "../../../../views/wording/index.ts";
 import { sanitizeReportPage } from "../page/sanitize-page.ts";
 import { createBackupCopy, describeWriteError, readReportFile } from "./report-io.ts";
 
 export interface PrintOptions {
   /** The path of a Chrome, Edge or Chromium. */
   readonly browser: string;
-  readonly t: Translate;
   readonly signal?: AbortSignal | undefined;
   readonly timeoutMillis?: number;
 }
@@ -42,7 +40,7 @@ export async function printPdf(
   out: string,
   options: PrintOptions,
 ): Promise<PdfResult> {
-  const { t, signal, browser } = options;
+  const { signal, browser } = options;
   let pdf: Buffer | string;
   try {
     pdf = await inOwnFolder(browser, (folder) => printIn(folder, html, options));
@@ -50,7 +48,7 @@ export async function printPdf(
     pdf =
       error instanceof NoTemporaryFolder
         ? error.message
-        : t("{0} could not be started ({1}).", basename(browser), errorName(error));
+        : `${basename(browser)} could not be started (${errorName(error)}).`;
   }
   signal?.throwIfAborted();
   if (typeof pdf === "string") return { kind: "notPrinted", reason: pdf };
@@ -60,7 +58,7 @@ export async function printPdf(
     await writeAtomically(out, withSeal(pdf));
     return { kind: "printed", keptAs };
   } catch (error) {
-    return { kind: "notWritten", reason: describeWriteError(error, t) };
+    return { kind: "notWritten", reason: describeWriteError(error) };
   }
 }
 
@@ -102,7 +100,7 @@ async function inOwnFolder<Result>(
 async function printIn(
   folder: string,
   html: string,
-  { browser, t, signal, timeoutMillis = defaultTimeoutMillis }: PrintOptions,
+  { browser, signal, timeoutMillis = defaultTimeoutMillis }: PrintOptions,
 ): Promise<Buffer | string> {
   const [page, pdf] = [join(folder, "report.html"), join(folder, "report.pdf")];
   await writeFile(page, sanitizeReportPage(html));
@@ -124,8 +122,8 @@ async function printIn(
   const printed = await readFile(pdf).catch(() => Buffer.alloc(0));
   if (printed.subarray(-32).includes("%%EOF")) return printed;
   return limit.aborted
-    ? t("{0} did not finish within {1} seconds.", basename(browser), timeoutMillis / 1000)
-    : t("{0} ended without printing the report.", basename(browser));
+    ? `${basename(browser)} did not finish within ${timeoutMillis / 1000} seconds.`
+    : `${basename(browser)} ended without printing the report.`;
 }
 
 const quietFlags = [

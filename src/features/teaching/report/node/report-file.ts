@@ -1,6 +1,5 @@
 import { writeAtomically } from "../../../../platform/node/index.ts";
 import { textOfUserFile } from "../../../../cluster/index.ts";
-import type { Translate } from "../../../../views/wording/index.ts";
 import { withFieldText } from "../page/edit-field.ts";
 import { fieldsIn, isAnswerField, isSameField, type FieldKey } from "../page/fields.ts";
 import { isAboutOwnCluster } from "../questions.ts";
@@ -18,22 +17,20 @@ interface Edit {
  */
 export class ReportFile {
   readonly #path: string;
-  readonly #t: Translate;
   /** Gets the HTML when it is first read, and whenever something other than typing has changed it. */
   readonly #changed: (html: string) => unknown;
   #unsaved: readonly Edit[] = [];
   #known: string | undefined;
   #turn: Promise<unknown> = Promise.resolve();
 
-  constructor(path: string, t: Translate, changed: (html: string) => unknown) {
+  constructor(path: string, changed: (html: string) => unknown) {
     this.#path = path;
-    this.#t = t;
     this.#changed = changed;
   }
 
   /** Remembers a text until `save` has written it. `seen` is the cluster that the student has before them. */
   type(key: FieldKey, text: string, seen?: string): void {
-    const cluster = isAnswerField(key) && isAboutOwnCluster(key.label, this.#t) ? seen : undefined;
+    const cluster = isAnswerField(key) && isAboutOwnCluster(key.label) ? seen : undefined;
     this.#unsaved = [
       ...this.#unsaved.filter((each) => !isSameField(each.key, key)),
       { key, text, cluster },
@@ -73,11 +70,11 @@ export class ReportFile {
     // If the file was deleted, typing brings it back, as in any editor.
     const found = bytes === null ? this.#known : textOfUserFile(bytes);
     if (found === undefined || fieldsIn(found).length === 0) {
-      throw new Error(notAReport(this.#t));
+      throw new Error(notAReport());
     }
     const edits = this.#unsaved;
     const html = edits.reduce(
-      (text, edit) => withFieldText(text, edit.key, edit.text, this.#t, edit.cluster),
+      (text, edit) => withFieldText(text, edit.key, edit.text, edit.cluster),
       found,
     );
     if (edits.length > 0) await writeAtomically(this.#path, html);
@@ -89,6 +86,6 @@ export class ReportFile {
   }
 }
 
-function notAReport(t: Translate): string {
-  return t("it is no longer a lab report");
+function notAReport(): string {
+  return "it is no longer a lab report";
 }

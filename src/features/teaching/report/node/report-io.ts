@@ -3,7 +3,6 @@ import { copyFile, readFile, stat } from "node:fs/promises";
 import { errorName } from "../../../../cluster/index.ts";
 import { isAlreadyExistsError, retryRead, toFileResult } from "../../../../platform/node/index.ts";
 import { embedLimits } from "../../../../sources/saved/index.ts";
-import type { Translate } from "../../../../views/wording/index.ts";
 
 /** The bytes of a report. Empty if the file is far too large for one, and null if there is no such file. */
 export async function readReportFile(path: string): Promise<Buffer | null> {
@@ -28,23 +27,23 @@ export async function createBackupCopy(path: string): Promise<string> {
 }
 
 /** Says why a file could not be written, as the end of a sentence. */
-export function describeWriteError(error: unknown, t: Translate): string {
+export function describeWriteError(error: unknown): string {
   const name = errorName(error);
   switch (name) {
     case "ENOENT":
     case "ENOTDIR":
-      return t("its folder does not exist");
+      return "its folder does not exist";
     case "EISDIR":
-      return t("a folder has this name");
+      return "a folder has this name";
     case "EACCES":
     case "EPERM":
     case "EROFS":
-      return t("you have no permission to write there");
+      return "you have no permission to write there";
     case "ENOSPC":
     case "EDQUOT":
-      return t("the disk is full");
+      return "the disk is full";
     case "ENAMETOOLONG":
-      return t("its name is too long");
+      return "its name is too long";
     default:
       return error instanceof Error ? error.message : name;
   }

@@ -1,7 +1,6 @@
 import { mkdir } from "node:fs/promises";
 import { dirname } from "node:path";
 import { writeAtomically } from "../../../../platform/node/index.ts";
-import type { Translate } from "../../../../views/wording/index.ts";
 import { withChecksum } from "../page/checksum.ts";
 import { questionsSection } from "../questions.ts";
 import { reportLabels } from "../report-of-run.ts";
@@ -19,14 +18,13 @@ const draftMark = "<div hidden data-raft-lab-draft></div>";
 export async function saveAnswers(
   path: string,
   answers: ReadonlyMap<string, string>,
-  t: Translate,
   cluster?: string,
 ): Promise<void> {
   if ((await readReportFile(path)) === null) {
     await mkdir(dirname(path), { recursive: true });
-    await writeAtomically(path, await withChecksum(draftHtml(t)));
+    await writeAtomically(path, await withChecksum(draftHtml()));
   }
-  const file = new ReportFile(path, t, () => {});
+  const file = new ReportFile(path, () => {});
   for (const [label, text] of answers)
     file.type({ kind: "answer", label, repeats: 0 }, text, cluster);
   await file.save();
@@ -37,17 +35,16 @@ export function isDraftReport(html: string): boolean {
   return html.includes(draftMark);
 }
 
-function draftHtml(t: Translate): string {
+function draftHtml(): string {
   const draft = {
-    title: t("Raft lab report"),
+    title: "Raft lab report",
     name: null,
     date: null,
-    warning: t(
+    warning:
       "Do not hand in this draft: it has your answers, but not your run. In VS Code, choose Write Lab Report.",
-    ),
     summary: "",
-    labels: reportLabels(t),
-    sections: [questionsSection([], t)],
+    labels: reportLabels(),
+    sections: [questionsSection([])],
   };
   return toHtml(draft, [draftMark]);
 }

@@ -11,11 +11,6 @@ import {
 } from "../../../../sources/saved/index.ts";
 import { detectReportFormat } from "../../../../sources/file-text/index.ts";
 import { loadPictureRenderer, type PictureRequest } from "../../../../views/pictures/index.ts";
-import {
-  createTranslator,
-  type Translate,
-  type Translations,
-} from "../../../../views/wording/index.ts";
 import { pathExists, writeAtomically } from "../../../../platform/node/index.ts";
 import type { PracticeTask } from "../../answers/index.ts";
 import { readAnswersFile } from "../../answers/node/index.ts";
@@ -74,8 +69,6 @@ export interface ReportRequest {
   readonly replaces: boolean;
   /** If true, an HTML report is not replaced by a worse one, so that the caller can ask first. It needs `score`. */
   readonly keepsBetter?: boolean;
-  /** Translations of the texts in the report. */
-  readonly strings: Translations;
 }
 
 interface WritingOptions extends ReadSourceOptions {
@@ -109,7 +102,6 @@ export async function writeReport(
   options: WritingOptions = {},
 ): Promise<ReportOutcome> {
   const { source, out, replaces, title, name, questions = [] } = request;
-  const t = createTranslator(request.strings);
   const form = extname(out).toLowerCase();
   // If a path cannot even be looked at, writing will fail and say why.
   for (const path of replaces ? [] : form === ".md" ? [out, picturesFolder(out)] : [out]) {
@@ -120,7 +112,7 @@ export async function writeReport(
   const page = await pageAt(source);
   if (typeof page === "object" && page !== null) return page;
   const print = async (html: string, path: string): Promise<ReportOutcome> => {
-    const printed = await printPdf(html, out, { browser: path, t, signal: options.signal });
+    const printed = await printPdf(html, out, { browser: path, signal: options.signal });
     if (printed.kind !== "printed") return printed;
     const figures = html.split("<figure").length - 1;
     return { kind: "written", figures, earlierAnswers: 0, keptAs: printed.keptAs };
@@ -129,19 +121,19 @@ export async function writeReport(
   const isUnchanged = title === undefined && name === undefined && questions.length === 0;
   if (browser !== null && page !== null && isUnchanged) return await print(page, browser);
   try {
-    const made = await make(request, page, t, options);
+    const made = await make(request, page, options);
     if (made.kind !== "made") return made;
     const { report, embedded } = made;
     const fields = page === null ? [] : fieldsIn(page);
-    if (browser !== null) return await print(toHtml(withStudentInput(report, fields, t)), browser);
+    if (browser !== null) return await print(toHtml(withStudentInput(report, fields)), browser);
     return form === ".md"
-      ? await writeMarkdown(withStudentInput(report, fields, t), out)
-      : await writeHtml({ report, embedded, fields }, request, t, options);
+      ? await writeMarkdown(withStudentInput(report, fields), out)
+      : await writeHtml({ report, embedded, fields }, request, options);
   } catch (error) {
     options.signal?.throwIfAborted();
     // Only errors of the system are about the file. Any other one is a mistake of ours.
     if (!(error instanceof Error && ("code" in error || "file" in error))) throw error;
-    return { kind: "notWritten", reason: describeWriteError(error, t) };
+    return { kind: "notWritten", reason: describeWriteError(error) };
   }
 }
 
@@ -171,7 +163,6 @@ async function pageAt(source: string): Promise<string | Unreadable | null> {
 async function make(
   request: ReportRequest,
   page: string | null,
-  t: Translate,
   { progress = () => {}, signal, remarked = () => {} }: ReadSourceOptions,
 ) {
   const { source, folder, out, name } = request;
@@ -197,8 +188,8 @@ async function make(
     earlierTasks,
     answers: answers?.text ?? undefined,
   };
-  const embedded = isHtml ? await embedAttachments(originals, t) : { elements: [], leftOut: [] };
-  const practice = answers && practiceSection(answers.read, request.practice, t);
+  const embedded = isHtml ? await embedAttachments(originals) : { elements: [], leftOut: [] };
+  const practice = answers && practiceSection(answers.read, request.practice);
   const drawing = await loadPictureRenderer();
   signal?.throwIfAborted();
   const title = request.title ?? (page === null ? undefined : extractReportTitle(page));
@@ -209,11 +200,10 @@ async function make(
     questions: questions.length > 0 || page === null ? questions : questionsIn(page),
     ...(practice && { practice: practice.section }),
     leftOut: [...clusterHistory.problems, ...embedded.leftOut, ...found.remarks],
-    t,
     draw: (picture: PictureRequest) => drawing.draw(picture),
   };
   const { run, lab } = found;
-  const contradictions = run === null ? [] : ownNodesContradictionSections(run, lab, options);
+  const contradictions = run === null ? [] : ownNodesContradictionSections(run, lab);
   const made =
     run !== null
       ? reportOfRun({ ...run, files: lab.view(), contradictions, earlierTasks }, options)
@@ -242,7 +232,6 @@ interface NewPage {
 async function writeHtml(
   page: NewPage,
   { out, keepsBetter = false }: ReportRequest,
-  t: Translate,
   { score, signal }: WritingOptions,
 ): Promise<ReportOutcome> {
   // The old file is read only now, because the student may have gone on typing.
@@ -251,7 +240,7 @@ async function writeHtml(
   const others = fieldsIn(old ?? "").filter(({ label, text }) => {
     return !page.fields.some((each) => each.label === label && each.text === text);
   });
-  const report = withStudentInput(page.report, [...page.fields, ...others], t);
+  const report = withStudentInput(page.report, [...page.fields, ...others]);
   const html = await withChecksum(toHtml(report, page.embedded));
   const loss =
     old === null || score === undefined ? null : await findScoreRegression(old, html, score);

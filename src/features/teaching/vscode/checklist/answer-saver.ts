@@ -1,7 +1,6 @@
-import { l10n, type Uri } from "vscode";
+import type { Uri } from "vscode";
 import { describeWriteError, saveAnswers } from "../../report/node/index.ts";
 import { notify } from "../../../../hosts/vscode/ui/notifications.ts";
-import { t } from "../../../../hosts/vscode/ui/translate.ts";
 import { fileNameOf } from "../../../../hosts/vscode/ui/parse-uri-or-path.ts";
 
 /** Lets `write` change a report while nobody else does, neither its editor nor an update. */
@@ -43,14 +42,14 @@ export class AnswerSaver {
     if (this.#unsaved.size === 0) return;
     const [report, answers] = [this.#report(), new Map(this.#unsaved)];
     try {
-      await this.#change(report, () => saveAnswers(report.fsPath, answers, t, this.#cluster));
+      await this.#change(report, () => saveAnswers(report.fsPath, answers, this.#cluster));
       for (const [question, answer] of answers) {
         if (this.#unsaved.get(question) === answer) this.#unsaved.delete(question);
       }
       this.#hasFailed = false;
     } catch (error) {
-      const [name, why] = [fileNameOf(report), describeWriteError(error, t)];
-      const text = l10n.t("Your latest changes are not saved in {0}: {1}.", name, why);
+      const [name, why] = [fileNameOf(report), describeWriteError(error)];
+      const text = `Your latest changes are not saved in ${name}: ${why}.`;
       if (!this.#hasFailed) notify("error", text, []);
       this.#hasFailed = true;
     }

@@ -1,7 +1,6 @@
 import {
   commands,
   Disposable,
-  l10n,
   languages,
   RelativePattern,
   Uri,
@@ -31,7 +30,6 @@ import {
 } from "../../pages/checklist/index.ts";
 import { unknownHandIn, type ShownHandIn } from "../../pages/report/index.ts";
 import { checklistViewId } from "../../../../hosts/vscode/ui/manifest.ts";
-import { t } from "../../../../hosts/vscode/ui/translate.ts";
 import { readSettings } from "../../../../hosts/vscode/ui/settings.ts";
 import { onPageRequest, postToPage, showPage } from "../../../../hosts/vscode/ui/show-page.ts";
 import { threadFor } from "../../../../hosts/vscode/ui/thread.ts";
@@ -210,10 +208,7 @@ export class ChecklistView implements Disposable {
     });
     const { extension, channel } = this.#context;
     onPageRequest(view.webview, channel, decodeChecklistRequest, (request) => this.#do(request));
-    showPage(view.webview, extension.extensionUri, {
-      name: "checklist",
-      title: l10n.t("Your Lab"),
-    });
+    showPage(view.webview, extension.extensionUri, { name: "checklist", title: "Your Lab" });
     this.refresh();
   }
 
@@ -382,7 +377,7 @@ export class ChecklistView implements Disposable {
     } catch (error) {
       if (signal.aborted) return;
       channel.error(error instanceof Error ? error : String(error));
-      this.#showProblem(l10n.t("The files of your lab cannot be read: {0}", errorText(error)));
+      this.#showProblem(`The files of your lab cannot be read: ${errorText(error)}`);
     }
   }
 
@@ -421,7 +416,7 @@ export class ChecklistView implements Disposable {
       isTourTaken: this.isTourTaken,
       isUntrusted: !workspace.isTrusted,
     };
-    this.#shown = { ...checked, now, ...createChecklist(progress, now, t) };
+    this.#shown = { ...checked, now, ...createChecklist(progress, now) };
     this.#post(this.#shown.checklist);
     this.#walkthrough.follow(doneIn(this.#shown.checklist));
     const { kind: state, text, missingStep } = this.#shown.handIn;

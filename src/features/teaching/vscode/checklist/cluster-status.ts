@@ -48,7 +48,7 @@ export function clusterSituation(lab: Lab): Pick<LabWindowState, "cluster" | "si
   const { started, running } = lab;
   if (started.kind !== "running") return { cluster: started.kind === "idle" ? "none" : "busy" };
   const { watch, format } = started.running;
-  const notice = runNotice(running?.run, lab, format.t);
+  const notice = runNotice(running?.run, lab);
   if (notice !== undefined) return { cluster: "hidden", simulation: notice.name };
   return { cluster: currentClusterStatus(watch.view, format.nameOf) };
 }

@@ -1,4 +1,4 @@
-import { l10n, Uri, window, workspace } from "vscode";
+import { Uri, window, workspace } from "vscode";
 import {
   answersCsvText,
   csvText,
@@ -18,26 +18,26 @@ const writers = [
 
 export async function exportMarks(marked: MarkedClass, folder: Uri): Promise<void> {
   const uri = await window.showSaveDialog({
-    title: l10n.t("Export Marks"),
+    title: "Export Marks",
     filters: { CSV: ["csv"], JSON: ["json"], Markdown: ["md"] },
     defaultUri: Uri.joinPath(folder, "marks.csv"),
   });
   if (uri === undefined) return;
   const write = writers.find(({ ending }) => uri.path.endsWith(ending))?.write;
-  if (write === undefined) refuse(l10n.t("Give the file a name that ends in .csv, .json or .md."));
-  else await save(write(marked), uri, folder, l10n.t("The marks are in {0}.", fileNameOf(uri)));
+  if (write === undefined) refuse("Give the file a name that ends in .csv, .json or .md.");
+  else await save(write(marked), uri, folder, `The marks are in ${fileNameOf(uri)}.`);
 }
 
 export async function exportAnswers(marked: MarkedClass, folder: Uri): Promise<void> {
   const uri = await window.showSaveDialog({
-    title: l10n.t("Export Answers"),
+    title: "Export Answers",
     filters: { CSV: ["csv"] },
     defaultUri: Uri.joinPath(folder, "answers.csv"),
   });
   if (uri === undefined) return;
-  const success = l10n.t("The answers are in {0}.", fileNameOf(uri));
+  const success = `The answers are in ${fileNameOf(uri)}.`;
   if (uri.path.endsWith(".csv")) await save(answersCsvText(marked), uri, folder, success);
-  else refuse(l10n.t("Give the file a name that ends in .csv."));
+  else refuse("Give the file a name that ends in .csv.");
 }
 
 async function save(content: string, uri: Uri, folder: Uri, success: string): Promise<void> {
@@ -49,12 +49,12 @@ async function save(content: string, uri: Uri, folder: Uri, success: string): Pr
   }
   const result = await writeResults(uri.fsPath, content, folder.fsPath);
   if (result.kind === "notWritten") {
-    refuse(l10n.t("{0} cannot be written: {1}.", fileNameOf(uri), result.why));
+    refuse(`${fileNameOf(uri)} cannot be written: ${result.why}.`);
     return;
   }
   const text =
     result.backup === null
       ? success
-      : l10n.t("{0} The old file is kept as {1}.", success, fileNameOf(Uri.file(result.backup)));
+      : `${success} The old file is kept as ${fileNameOf(Uri.file(result.backup))}.`;
   notify("information", text, []);
 }

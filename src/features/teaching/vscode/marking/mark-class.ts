@@ -1,4 +1,4 @@
-import { FileType, l10n, Uri, window, workspace } from "vscode";
+import { FileType, Uri, window, workspace } from "vscode";
 import type { ClassMarked } from "../../../../hosts/vscode/ui/api.ts";
 import { fileArgument } from "../../../../hosts/vscode/ui/arguments.ts";
 import { markInThread } from "./mark-in-thread.ts";
@@ -22,7 +22,7 @@ export async function markClassCommand(
   const given = fileArgument(raw);
   const folder = given === null ? await chosenFolder() : parseUriOrPath(given);
   if (folder === undefined) return undefined;
-  if (folder.scheme !== "file") return refuse(l10n.t("Only a folder on disk can be marked."));
+  if (folder.scheme !== "file") return refuse("Only a folder on disk can be marked.");
   const marks = await marksOf(folder, context);
   if (marks === undefined || "refused" in marks) return marks;
   MarksPanel.show(marks, context, () => marksOf(folder, context));
@@ -44,11 +44,11 @@ async function marksOf(
     ({ type }) => (type & FileType.Directory) !== 0,
     () => false,
   );
-  if (!isFolder) return refuse(l10n.t("There is no folder {0}.", name));
+  if (!isFolder) return refuse(`There is no folder ${name}.`);
   const thread = threadFor("marking", extension);
-  const marking = await withProgressIfLong(l10n.t("Marking {0}", name), (signal, reportProgress) =>
+  const marking = await withProgressIfLong(`Marking ${name}`, (signal, reportProgress) =>
     markInThread(thread, folder.fsPath, signal, (done, all) => {
-      reportProgress(l10n.t("{0} of {1}", done, all));
+      reportProgress(`${done} of ${all}`);
     }),
   );
   if (marking === undefined) return undefined;
@@ -59,10 +59,7 @@ async function marksOf(
   }
   const { marked, task } = marking;
   if (marked.submissions.length === 0) {
-    const text = l10n.t(
-      "{0} has no submissions. Choose the folder that contains a report, a folder or a zip for each student.",
-      name,
-    );
+    const text = `${name} has no submissions. Choose the folder that contains a report, a folder or a zip for each student.`;
     return refuse([text, ...marked.notes].join(" "));
   }
   return { folder, marked, task: task === null ? null : Uri.file(task) };
@@ -74,8 +71,8 @@ async function marksOf(
  */
 function refuseTask(task: Uri, line: number, problem: string): Refused {
   const name = workspace.asRelativePath(task);
-  const text = l10n.t("The task {0} has a mistake in line {1}. {2}", name, line, problem);
-  void notifyWithButtons("warning", text, [{ label: l10n.t("Open") }]).then(async (button) => {
+  const text = `The task ${name} has a mistake in line ${line}. ${problem}`;
+  void notifyWithButtons("warning", text, [{ label: "Open" }]).then(async (button) => {
     if (button === undefined) return;
     const editor = await window.showTextDocument(task);
     editor.revealRange(editor.document.lineAt(line - 1).range);
@@ -86,8 +83,8 @@ function refuseTask(task: Uri, line: number, problem: string): Refused {
 async function chosenFolder(): Promise<Uri | undefined> {
   const defaultUri = workspaceOnDisk();
   const chosen = await window.showOpenDialog({
-    title: l10n.t("Choose the Folder with All Submissions"),
-    openLabel: l10n.t("Mark"),
+    title: "Choose the Folder with All Submissions",
+    openLabel: "Mark",
     canSelectFiles: false,
     canSelectFolders: true,
     ...(defaultUri && { defaultUri }),

@@ -1,6 +1,5 @@
 import {
   commands,
-  l10n,
   Range,
   Uri,
   ViewColumn,
@@ -22,7 +21,6 @@ import type { Refused } from "../../../../hosts/vscode/ui/notifications.ts";
 import type { WindowContext } from "../../../../hosts/vscode/window/window-context.ts";
 import {
   onPageRequest,
-  pageStrings,
   panelIcon,
   postToPage,
   showPage,
@@ -64,7 +62,7 @@ export class MarksPanel {
     this.#marks = marks;
     this.#again = again;
     const { extensionUri } = context.extension;
-    const title = l10n.t("Marks: {0}", fileNameOf(marks.folder));
+    const title = `Marks: ${fileNameOf(marks.folder)}`;
     this.#panel = window.createWebviewPanel("raftLab.marks", title, ViewColumn.Active, {
       enableFindWidget: true,
     });
@@ -176,6 +174,5 @@ function updateOf({ folder, marked, task }: ClassMarks): MarksUpdate {
       notes: marked.notes,
       answers: answerSheetOf(marked),
     },
-    strings: pageStrings(),
   };
 }

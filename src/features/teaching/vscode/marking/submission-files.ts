@@ -1,4 +1,4 @@
-import { l10n, Uri, workspace, type Disposable } from "vscode";
+import { Uri, workspace, type Disposable } from "vscode";
 import {
   listSubmissionPaths,
   pathOnDisk,
@@ -64,8 +64,8 @@ export async function pickSubmissionFile(
 ): Promise<string | undefined> {
   const paths = await listSubmissionPaths(submission);
   const chosen = await pickOne({
-    title: l10n.t("Files of {0}", name),
-    placeholder: l10n.t("Choose a file to open"),
+    title: `Files of ${name}`,
+    placeholder: "Choose a file to open",
     items: paths.map((label) => ({ label })),
     active: undefined,
   });

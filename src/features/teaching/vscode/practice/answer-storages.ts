@@ -1,4 +1,4 @@
-import { l10n, Uri, workspace, type ExtensionContext, type Memento } from "vscode";
+import { Uri, workspace, type ExtensionContext, type Memento } from "vscode";
 import { errorName } from "../../../../cluster/index.ts";
 import { answerLimits, answersFileName, readAnswers } from "../../answers/index.ts";
 import {
@@ -7,7 +7,6 @@ import {
   type FallbackStorageBackend,
 } from "../../practice/index.ts";
 import { describeWriteError } from "../../report/node/index.ts";
-import { t } from "../../../../hosts/vscode/ui/translate.ts";
 import { updateProgress } from "../../../../hosts/vscode/window/node/progress-files.ts";
 import { writeAnswersFile } from "./node/write-answers-file.ts";
 import { readSmallFile } from "./small-file.ts";
@@ -32,7 +31,7 @@ export function createGlobalAnswerStorage({
       if (readableTextIn(globalState, key) !== undefined) await globalState.update(key, undefined);
     },
   };
-  return new AnswerStorage({ ...backend, write }, spare, t);
+  return new AnswerStorage({ ...backend, write }, spare);
 }
 
 /** Keeps the answers in the file `raft-practice.json` of a folder. */
@@ -45,7 +44,7 @@ export function createFolderAnswerStorage(
     read: () => textIn(workspaceState, key),
     write: (text) => updateProgress(workspaceState, key, text),
   };
-  return new AnswerStorage(backendIn(folder), spare, t);
+  return new AnswerStorage(backendIn(folder), spare);
 }
 
 function backendIn(folder: Uri): AnswerStorageBackend {
@@ -82,8 +81,6 @@ async function keepCopy(folder: Uri): Promise<string> {
 
 function inPlainWords(error: unknown): never {
   const isRefused = errorName(error) === "NoPermissions";
-  const reason = isRefused
-    ? l10n.t("you have no permission to write there")
-    : describeWriteError(error, t);
+  const reason = isRefused ? "you have no permission to write there" : describeWriteError(error);
   throw new Error(reason, { cause: error });
 }

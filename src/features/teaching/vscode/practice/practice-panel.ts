@@ -1,4 +1,4 @@
-import { l10n, ViewColumn, window, type Disposable, type WebviewPanel } from "vscode";
+import { ViewColumn, window, type Disposable, type WebviewPanel } from "vscode";
 import {
   decodePracticeRequest,
   type PracticeUpdate,
@@ -8,7 +8,6 @@ import {
 import { practiceViewType } from "../../../../hosts/vscode/ui/manifest.ts";
 import {
   onPageRequest,
-  pageStrings,
   panelIcon,
   postToPage,
   showPage,
@@ -65,11 +64,11 @@ export class PracticePanel implements Disposable {
 
   #post(): void {
     if (this.#screen === null) return;
-    const update: PracticeUpdate = { screen: this.#screen, strings: pageStrings() };
+    const update: PracticeUpdate = { screen: this.#screen };
     void postToPage(this.#panel, update);
   }
 }
 
 function titleOfPage(): string {
-  return l10n.t("Raft Practice");
+  return "Raft Practice";
 }

@@ -18,7 +18,6 @@ import {
 } from "../../practice/index.ts";
 import type { PracticeScreen } from "../../pages/practice/index.ts";
 import { reportCommandFailure } from "../../../../hosts/vscode/ui/notifications.ts";
-import { t } from "../../../../hosts/vscode/ui/translate.ts";
 import { workspaceOnDisk } from "../../../../hosts/vscode/ui/workspace-on-disk.ts";
 import type { WindowContext } from "../../../../hosts/vscode/window/window-context.ts";
 import { updateProgress } from "../../../../hosts/vscode/window/node/progress-files.ts";
@@ -80,7 +79,7 @@ export class Practice implements Disposable {
   }
 
   async outline(): Promise<readonly OutlineRow[]> {
-    return courseOutlineOf(await this.guide.session.refresh(), t);
+    return courseOutlineOf(await this.guide.session.refresh());
   }
 
   /** Shows the last exercise again in the webview that VS Code has brought back, or closes it. */

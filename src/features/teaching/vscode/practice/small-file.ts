@@ -1,4 +1,4 @@
-import { FileType, l10n, workspace, type Uri } from "vscode";
+import { FileType, workspace, type Uri } from "vscode";
 import { errorName } from "../../../../cluster/index.ts";
 
 /**
@@ -8,13 +8,13 @@ import { errorName } from "../../../../cluster/index.ts";
 export async function readSmallFile(uri: Uri, maxBytes: number): Promise<Uint8Array | null> {
   try {
     const { type, size } = await workspace.fs.stat(uri);
-    if ((type & FileType.File) === 0) throw new Error(l10n.t("it is not a file"));
-    if (size > maxBytes) throw new Error(l10n.t("it is larger than {0} KB", maxBytes / 1024));
+    if ((type & FileType.File) === 0) throw new Error("it is not a file");
+    if (size > maxBytes) throw new Error(`it is larger than ${maxBytes / 1024} KB`);
     return await workspace.fs.readFile(uri);
   } catch (error) {
     const name = errorName(error);
     if (name === "FileNotFound") return null;
     if (name !== "NoPermissions") throw error;
-    throw new Error(l10n.t("you have no permission to read it"), { cause: error });
+    throw new Error("you have no permission to read it", { cause: error });
   }
 }

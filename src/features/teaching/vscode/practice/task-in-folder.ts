@@ -1,4 +1,4 @@
-import { l10n, Uri, workspace } from "vscode";
+import { Uri, workspace } from "vscode";
 import { textOfUserFile } from "../../../../cluster/index.ts";
 import { answersFileName, isCustomPuzzle, type PracticeTask } from "../../answers/index.ts";
 import { lineOfPuzzle, readTask } from "../../marking/index.ts";
@@ -71,16 +71,13 @@ async function withOwnPuzzles(
     if (text === null) {
       mistake ??= mistakeAt(folder, taskFile.name, {
         line: lineOfPuzzle(taskFile.text, id),
-        text: l10n.t("The puzzle {0} is missing, cannot be read, or is larger than 100 KB.", id),
+        text: `The puzzle ${id} is missing, cannot be read, or is larger than 100 KB.`,
       });
       continue;
     }
     const read = readLevel(text);
     const [first] = read.kind === "problems" ? read.problems : [];
-    const wrong = {
-      line: first?.line ?? 1,
-      text: `${first?.text ?? l10n.t("the file has no goal")}.`,
-    };
+    const wrong = { line: first?.line ?? 1, text: `${first?.text ?? "the file has no goal"}.` };
     if (read.kind === "level") puzzles.push({ ...puzzle, text });
     else mistake ??= mistakeAt(folder, id, wrong);
   }
@@ -98,5 +95,5 @@ function mistakeAt(
   { line, text }: { readonly line: number; readonly text: string },
 ): TaskFileError {
   const file = Uri.joinPath(folder, name);
-  return { text: l10n.t("{0}, line {1}: {2}", name, line, text), file, line };
+  return { text: `${name}, line ${line}: ${text}`, file, line };
 }

@@ -1,10 +1,9 @@
-import { commands, env, l10n, Uri, workspace, type ExtensionContext } from "vscode";
+import { commands, env, Uri, workspace, type ExtensionContext } from "vscode";
 import { withoutAppendix } from "../../report/index.ts";
 import { findBrowser, printPdf, sanitizeReportPage } from "../../report/node/index.ts";
 import { pickOne } from "../../../../hosts/vscode/ui/ask.ts";
 import { notify, notifyWithButtons, refuse } from "../../../../hosts/vscode/ui/notifications.ts";
 import { withProgress } from "../../../../hosts/vscode/ui/progress.ts";
-import { t } from "../../../../hosts/vscode/ui/translate.ts";
 import { fileNameOf } from "../../../../hosts/vscode/ui/parse-uri-or-path.ts";
 import { openInBrowser } from "./node/open-in-browser.ts";
 import type { PrintCopies } from "./node/print-copies.ts";
@@ -26,18 +25,18 @@ export async function pickPartToPrint(html: string): Promise<string | undefined>
   const main = withoutAppendix(html);
   if (main === html) return html;
   const picked = await pickOne({
-    title: l10n.t("Lab Report"),
-    placeholder: l10n.t("Choose what to print"),
+    title: "Lab Report",
+    placeholder: "Choose what to print",
     active: undefined,
     items: [
       {
-        label: l10n.t("Main part"),
-        detail: l10n.t("Your answers, the elections, the entries and the nodes' files"),
+        label: "Main part",
+        detail: "Your answers, the elections, the entries and the nodes' files",
         html: main,
       },
       {
-        label: l10n.t("Main part and appendix"),
-        detail: l10n.t("Also the details, such as more of the nodes' output"),
+        label: "Main part and appendix",
+        detail: "Also the details, such as more of the nodes' output",
         html,
       },
     ],
@@ -55,8 +54,8 @@ export async function savePdf(
   if (browser === undefined) return await printInBrowser(html, report);
   const out = Uri.joinPath(report.uri, "..", `${stemOf(report.uri)}.pdf`);
   const name = fileNameOf(out);
-  const printed = await withProgress(l10n.t("Saving {0}", name), (signal) =>
-    printPdf(html, out.fsPath, { browser, t, signal }).catch((error: unknown) => {
+  const printed = await withProgress(`Saving ${name}`, (signal) =>
+    printPdf(html, out.fsPath, { browser, signal }).catch((error: unknown) => {
       if (signal.aborted) return undefined;
       throw error;
     }),
@@ -64,10 +63,10 @@ export async function savePdf(
   if (printed === undefined) return;
   const isRemote = env.remoteName !== undefined;
   if (printed.kind === "notWritten") {
-    refuse(l10n.t("{0} cannot be written: {1}.", name, printed.reason));
+    refuse(`${name} cannot be written: ${printed.reason}.`);
   } else if (printed.kind === "notPrinted") {
-    const label = isRemote ? l10n.t("Download to Print") : l10n.t("Open in Browser to Print");
-    const text = l10n.t("The PDF was not saved. {0}", printed.reason);
+    const label = isRemote ? "Download to Print" : "Open in Browser to Print";
+    const text = `The PDF was not saved. ${printed.reason}`;
     if ((await notifyWithButtons("warning", text, [{ label }])) !== undefined)
       await printInBrowser(html, report);
   } else {
@@ -75,12 +74,12 @@ export async function savePdf(
     notifyOfBackup(printed.keptAs);
     const reveal = () => revealOrDownloadFile(out, report.download);
     const buttons = isRemote
-      ? [{ label: l10n.t("Download"), press: reveal }]
+      ? [{ label: "Download", press: reveal }]
       : [
-          { label: l10n.t("Open"), press: () => openInBrowser(out) },
-          { label: l10n.t("Show File"), press: reveal },
+          { label: "Open", press: () => openInBrowser(out) },
+          { label: "Show File", press: reveal },
         ];
-    const text = l10n.t("The PDF is saved as {0}.", workspace.asRelativePath(out));
+    const text = `The PDF is saved as ${workspace.asRelativePath(out)}.`;
     await (await notifyWithButtons("information", text, buttons))?.press();
   }
 }
@@ -104,10 +103,7 @@ export async function revealOrDownloadFile(file: Uri, download: Download): Promi
 export function notifyOfBackup(keptAs: string | null): void {
   if (keptAs === null) return;
   // A notification shows only its first line until it is expanded, so the name comes first.
-  const text = l10n.t(
-    "{0} is a copy of the old file. It may contain work that the new one lacks.",
-    fileNameOf(Uri.file(keptAs)),
-  );
+  const text = `${fileNameOf(Uri.file(keptAs))} is a copy of the old file. It may contain work that the new one lacks.`;
   notify("information", text, []);
 }
 

@@ -1,7 +1,6 @@
 import {
   commands,
   env,
-  l10n,
   RelativePattern,
   Uri,
   workspace,
@@ -31,13 +30,7 @@ import {
 } from "../../pages/report/index.ts";
 import type { CommandId } from "../../../../hosts/vscode/ui/command-table.ts";
 import { notify } from "../../../../hosts/vscode/ui/notifications.ts";
-import { t } from "../../../../hosts/vscode/ui/translate.ts";
-import {
-  onPageRequest,
-  pageStrings,
-  postToPage,
-  showPage,
-} from "../../../../hosts/vscode/ui/show-page.ts";
+import { onPageRequest, postToPage, showPage } from "../../../../hosts/vscode/ui/show-page.ts";
 import { labReportUri } from "../lab-report.ts";
 import type { WindowContext } from "../../../../hosts/vscode/window/window-context.ts";
 import { fileNameOf } from "../../../../hosts/vscode/ui/parse-uri-or-path.ts";
@@ -94,7 +87,7 @@ export class ReportEditor {
     this.#context = context;
     this.#printCopies = printCopies;
     if (uri.scheme === "file") {
-      this.#file = new ReportFile(uri.fsPath, t, (html) => this.#draw(html));
+      this.#file = new ReportFile(uri.fsPath, (html) => this.#draw(html));
       this.#watcher = watch(uri, () => void this.#save());
     }
     onPageRequest(tab.webview, context.channel, decodeReportRequest, (request) =>
@@ -167,7 +160,7 @@ export class ReportEditor {
   async #giveWay(): Promise<void> {
     if (this.#file === undefined) {
       // This may be one side of a comparison. If this tab closed, the whole comparison would close.
-      this.#tab.webview.html = l10n.t("This is not a report that Raft Lab has written.");
+      this.#tab.webview.html = "This is not a report that Raft Lab has written.";
       return;
     }
     await commands.executeCommand("vscode.openWith", this.uri, "default", this.column);
@@ -190,12 +183,8 @@ export class ReportEditor {
     } catch (error) {
       // While another program writes the file, it may be unreadable. That matters only if we have changes.
       if (typed === turns.saved) return;
-      const why = describeWriteError(error, t);
-      const text = l10n.t(
-        "Your latest changes are not saved in {0}: {1}.",
-        fileNameOf(this.uri),
-        why,
-      );
+      const why = describeWriteError(error);
+      const text = `Your latest changes are not saved in ${fileNameOf(this.uri)}: ${why}.`;
       if (this.#isClosed) notify("error", text, []);
       else this.#post({ kind: "notSaved", text });
     }
@@ -220,7 +209,6 @@ export class ReportEditor {
       actions: this.#actions(embedded.some(isEmbeddedRun)),
       isReadOnly: this.#file === undefined,
       carries: embedded.length > 0,
-      strings: pageStrings(),
     });
   }
 

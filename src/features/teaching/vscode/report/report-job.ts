@@ -3,7 +3,6 @@ import { reportScorer } from "../../checklist/node/index.ts";
 import { isPracticeOnly } from "../../marking/index.ts";
 import { findTask, openTask } from "../../marking/node/index.ts";
 import { writeReport, type ReportOutcome, type ReportRequest } from "../../report/node/index.ts";
-import { createTranslator } from "../../../../views/wording/index.ts";
 
 export interface ReportTask extends ReportRequest {
   /** The folder in which the teacher's task may lie. */
@@ -28,12 +27,11 @@ export type ReportResult =
 /** Writes a report with the teacher's questions, and says which share of it is done. */
 export const reportJob: Job<ReportTask, number, ReportResult> = async (request, channel) => {
   const options = { progress: (share: number) => channel.send(share), signal: channel.signal };
-  const t = createTranslator(request.strings);
   const file = request.taskFolder === undefined ? undefined : await findTask(request.taskFolder);
   if (file === undefined) {
     const outcome = await writeReport(request, {
       ...options,
-      score: reportScorer(t, undefined, request.isOwnProgram),
+      score: reportScorer(undefined, request.isOwnProgram),
     });
     // The default task's points show a loss, but the student has never seen them.
     const loss = outcome.kind === "exists" && outcome.loss;
@@ -48,7 +46,7 @@ export const reportJob: Job<ReportTask, number, ReportResult> = async (request, 
     const isAlone = isPracticeOnly(read.task) && request.isOfLab === true;
     const source =
       isAlone && answers !== undefined && (await pathExists(answers)) ? answers : request.source;
-    const score = reportScorer(t, read.task, request.isOwnProgram);
+    const score = reportScorer(read.task, request.isOwnProgram);
     return await writeReport({ ...request, source, questions, practice }, { ...options, score });
   }
   const [{ line, text } = { line: 1, text: "" }] = read.problems;

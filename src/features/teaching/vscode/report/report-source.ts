@@ -1,4 +1,4 @@
-import { commands, l10n, Uri, window, workspace } from "vscode";
+import { commands, Uri, window, workspace } from "vscode";
 import { runName } from "../../../../commands/index.ts";
 import { pickOne } from "../../../../hosts/vscode/ui/ask.ts";
 import type { Run } from "../../../../run/index.ts";
@@ -83,13 +83,13 @@ export async function chooseSubject(
 ): Promise<ReportSubject | undefined> {
   const { run: onPanel } = panel;
   const shown = onPanel && {
-    label: l10n.t("The run on the panel"),
+    label: "The run on the panel",
     detail: nameOfShown(panel),
     choose: () => Promise.resolve({ kind: "run", run: onPanel } as const),
   };
   const last = {
-    label: l10n.t("The last run"),
-    detail: l10n.t("The most recent cluster in this workspace"),
+    label: "The last run",
+    detail: "The most recent cluster in this workspace",
     choose: async () => {
       await lastRun.settled();
       const folder = lastRunFolder(extension);
@@ -103,16 +103,16 @@ export async function chooseSubject(
     () => false,
   );
   const before = {
-    label: l10n.t("The run before"),
-    detail: l10n.t("What happened before the cluster was last started"),
+    label: "The run before",
+    detail: "What happened before the cluster was last started",
     choose: async () => {
       await lastRun.settled();
       return { kind: "file", uri: previous } as const;
     },
   };
   const nothingYet = {
-    label: l10n.t("Start Raft Cluster"),
-    detail: l10n.t("Nothing has run here yet, so there is nothing to report."),
+    label: "Start Raft Cluster",
+    detail: "Nothing has run here yet, so there is nothing to report.",
     choose: async () => {
       const start: CommandId = "raftLab.startCluster";
       await commands.executeCommand(start);
@@ -120,8 +120,8 @@ export async function chooseSubject(
     },
   };
   const practice = {
-    label: l10n.t("Your puzzles and questions"),
-    detail: l10n.t("What you have done in Practice"),
+    label: "Your puzzles and questions",
+    detail: "What you have done in Practice",
     choose: async () => {
       const writeOfLab: CommandId = "raftLab.writeReport";
       await commands.executeCommand(writeOfLab, { lab: true });
@@ -129,16 +129,14 @@ export async function chooseSubject(
     },
   };
   const run = {
-    label: l10n.t("A saved run…"),
-    detail: l10n.t("A file written by Save Run, or an HTML report"),
+    label: "A saved run…",
+    detail: "A file written by Save Run, or an HTML report",
     choose: () =>
-      opened({
-        filters: { [l10n.t("Raft runs and lab reports")]: [runFileExtension.slice(1), "html"] },
-      }),
+      opened({ filters: { ["Raft runs and lab reports"]: [runFileExtension.slice(1), "html"] } }),
   };
   const folder = {
-    label: l10n.t("A folder with node files…"),
-    detail: l10n.t("Files from Raft Lab or raftos. They show less than a run does."),
+    label: "A folder with node files…",
+    detail: "Files from Raft Lab or raftos. They show less than a run does.",
     choose: () => opened({ canSelectFolders: true, canSelectFiles: false }),
   };
   const earlier = (await runBackupItems({ extension, lastRun })).map(({ uri, ...texts }) => ({
@@ -147,8 +145,8 @@ export async function chooseSubject(
   }));
   const first = shown ?? (hasLastRun(extension) ? last : hasPractised ? practice : nothingYet);
   const whole = {
-    label: l10n.t("Your cluster"),
-    detail: l10n.t("All its runs, from its first start"),
+    label: "Your cluster",
+    detail: "All its runs, from its first start",
     choose: () => Promise.resolve(ofLab),
   };
   // The cluster history has everything that the last runs of the same cluster have.
@@ -161,8 +159,8 @@ export async function chooseSubject(
   const finished = await finishedFilesItems();
   const defaultItems = finished.length > 0 ? own.filter((each) => each !== nothingYet) : own;
   const chosen = await pickOne({
-    title: l10n.t("Write Lab Report"),
-    placeholder: l10n.t("What is the report about?"),
+    title: "Write Lab Report",
+    placeholder: "What is the report about?",
     items: [...defaultItems, ...finished, ...(hasPrevious ? [before] : []), run, folder],
     active: undefined,
   });
@@ -174,8 +172,8 @@ async function finishedFilesItems() {
   if (uri === undefined) return [];
   return [
     {
-      label: l10n.t("The node files in {0}", fileNameOf(uri)),
-      detail: l10n.t("What your scripts wrote when you ran them yourself"),
+      label: `The node files in ${fileNameOf(uri)}`,
+      detail: "What your scripts wrote when you ran them yourself",
       choose: () => Promise.resolve({ kind: "file", uri } as const),
     },
   ];
@@ -185,8 +183,8 @@ function nameOfShown({ run }: WindowContext["panel"]): string {
   const name = run && runName(run);
   if (name !== undefined) return name;
   return run?.history.start.seq === 0
-    ? l10n.t("From the start until now")
-    : l10n.t("Only the most recent part: the panel no longer has the beginning");
+    ? "From the start until now"
+    : "Only the most recent part: the panel no longer has the beginning";
 }
 
 async function opened(options: {
@@ -195,7 +193,7 @@ async function opened(options: {
   readonly filters?: { [name: string]: string[] };
 }): Promise<ReportSubject | undefined> {
   const defaultUri = workspaceOnDisk();
-  const title = l10n.t("Write Lab Report");
+  const title = "Write Lab Report";
   const [uri] =
     (await window.showOpenDialog({ title, ...options, ...(defaultUri && { defaultUri }) })) ?? [];
   return uri && { kind: "file", uri };

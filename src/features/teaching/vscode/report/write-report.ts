@@ -1,4 +1,4 @@
-import { l10n, Uri, window, workspace } from "vscode";
+import { Uri, window, workspace } from "vscode";
 import { argumentFields } from "../../../../commands/index.ts";
 import type { ScoreRegression } from "../../report/index.ts";
 import { reportExtensions } from "../../report/node/index.ts";
@@ -63,7 +63,7 @@ export async function writeReportCommand(raw: unknown, context: WriteContext): P
   const subject: ReportSubject | undefined =
     from === null ? run && { kind: "run", run } : { kind: "file", uri: parseUriOrPath(from) };
   if (subject === undefined) {
-    return refuse(l10n.t("There is no run to write about. Start a cluster or open a run first."));
+    return refuse("There is no run to write about. Start a cluster or open a run first.");
   }
   const about = { ...(title !== null && { title }), ...(name !== null && { name }) };
   const wanted = { subject, out: parseUriOrPath(out), replaces, ...about };
@@ -78,14 +78,14 @@ async function writeOfLab(
   if (subject === undefined) {
     // The student may have brought the report from another computer.
     if (await uriExists(out)) await context.editors.show(out);
-    const start = { label: l10n.t("Start Raft Cluster"), command: "raftLab.startCluster" } as const;
-    return refuse(l10n.t("No cluster has run here yet, so there is nothing new to report."), start);
+    const start = { label: "Start Raft Cluster", command: "raftLab.startCluster" } as const;
+    return refuse("No cluster has run here yet, so there is nothing new to report.", start);
   }
   await workspace.fs.createDirectory(Uri.joinPath(out, ".."));
   const wanted = { subject, out, replaces: true, isOfLab: true, ...ownWork() };
   const result = await writeAfterAsking(wanted, context);
   // If the report is open already, it may look just as before.
-  if (result?.kind === "written") showDoneStatus(l10n.t("The lab report has been written."));
+  if (result?.kind === "written") showDoneStatus("The lab report has been written.");
   return await shown(toResult(result, wanted), out, context);
 }
 
@@ -116,9 +116,9 @@ async function writeAfterAsking(
   if (result?.kind !== "exists") return result;
   const isConfirmed = await (result.loss === undefined
     ? askToConfirm({
-        question: l10n.t("{0} already exists.", workspace.asRelativePath(result.path)),
-        detail: l10n.t("The pictures in it will be replaced."),
-        yes: l10n.t("Replace"),
+        question: `${workspace.asRelativePath(result.path)} already exists.`,
+        detail: "The pictures in it will be replaced.",
+        yes: "Replace",
       })
     : confirmLoss(result.loss, wanted.out, context));
   return isConfirmed ? await write({ ...wanted, replaces: true }, context) : undefined;
@@ -132,21 +132,16 @@ async function confirmLoss(
   const { points, steps } = loss;
   const question =
     points !== null && points.new < points.old
-      ? l10n.t(
-          "Your report earns {0} of {1} points. Replace it with one that earns {2}?",
-          points.old,
-          points.max,
-          points.new,
-        )
-      : l10n.t("Replace your report with one that shows less of your work?");
+      ? `Your report earns ${points.old} of ${points.max} points. Replace it with one that earns ${points.new}?`
+      : "Replace your report with one that shows less of your work?";
   const detail = [
-    l10n.t("{0} does better than the new report in:", fileNameOf(out)),
+    `${fileNameOf(out)} does better than the new report in:`,
     ...steps.map((title) => `• ${title}`),
     "",
-    l10n.t("If you replace it, a copy is kept as a .bak file."),
+    "If you replace it, a copy is kept as a .bak file.",
   ].join("\n");
   // Enter presses the first button, so that one must lose nothing.
-  const [keep, replace] = [{ label: l10n.t("Keep and Open") }, { label: l10n.t("Replace") }];
+  const [keep, replace] = [{ label: "Keep and Open" }, { label: "Replace" }];
   const button = await notifyWithButtons("warning", question, [keep, replace], {
     modal: true,
     detail,
@@ -164,7 +159,7 @@ function ownWork(): Pick<WriteRequest, "answers"> {
 async function shown(result: Result, out: Uri, { editors }: WriteContext): Promise<Result> {
   if (result === undefined || "refused" in result) return result;
   if (!/\.pdf$/i.test(out.path)) await editors.show(out);
-  else notify("information", l10n.t("The PDF is saved as {0}.", workspace.asRelativePath(out)), []);
+  else notify("information", `The PDF is saved as ${workspace.asRelativePath(out)}.`, []);
   return result;
 }
 
@@ -173,10 +168,10 @@ function refusalOf({ subject, out }: WriteRequest): Refused | undefined {
   // A run that we have kept lies in our storage, which is on disk whatever its scheme says.
   const isOnDisk = (uri: Uri): boolean => ["file", "vscode-userdata"].includes(uri.scheme);
   if (out.scheme !== "file" || (subject.kind === "file" && !isOnDisk(subject.uri))) {
-    return refuse(l10n.t("A report can only be made from files on disk, and saved to disk."));
+    return refuse("A report can only be made from files on disk, and saved to disk.");
   }
   if (reportExtensions.some((ending) => out.path.toLowerCase().endsWith(ending))) return undefined;
-  return refuse(l10n.t("The name of the report must end with .html, .pdf or .md."));
+  return refuse("The name of the report must end with .html, .pdf or .md.");
 }
 
 function write(wanted: WriteRequest, context: WriteContext): Promise<ReportResult | undefined> {
@@ -184,7 +179,7 @@ function write(wanted: WriteRequest, context: WriteContext): Promise<ReportResul
   const { extension, editors } = context;
   const thread = threadFor("report", extension);
   const taskFolder = workspaceOnDisk()?.fsPath;
-  return withProgressIfLong(l10n.t("Writing the lab report"), async (signal, reportProgress) => {
+  return withProgressIfLong("Writing the lab report", async (signal, reportProgress) => {
     const progress = (share: number): void => reportProgress(`${Math.round(100 * share)} %`);
     try {
       const { path, folder, release } = await prepareReportFiles(subject, context, signal);
@@ -195,7 +190,6 @@ function write(wanted: WriteRequest, context: WriteContext): Promise<ReportResul
         source: path,
         folder,
         out: out.fsPath,
-        strings: { ...l10n.bundle },
       };
       try {
         return await editors.replace(out, () =>
@@ -219,27 +213,23 @@ function toResult(result: ReportResult | undefined, { out }: WriteRequest): Resu
       notifyOfEarlier(result.earlierAnswers);
       return { file: out.fsPath, figures: result.figures };
     case "exists":
-      return refuse(l10n.t("{0} already exists.", workspace.asRelativePath(result.path)));
+      return refuse(`${workspace.asRelativePath(result.path)} already exists.`);
     case "wrongTask":
       return refuseTask(result);
     case "unreadTask":
       return refuse(`${result.problem}.`);
     case "noFiles":
-      return refuse(l10n.t("The folder has no node files, such as 127.0.0.1_8000.log."));
+      return refuse("The folder has no node files, such as 127.0.0.1_8000.log.");
     case "unreadable":
-      return refuse(l10n.t("The files cannot be read: {0}", result.reason));
+      return refuse(`The files cannot be read: ${result.reason}`);
     case "noBrowser":
       return refuse(
-        l10n.t(
-          "A PDF needs Chrome, Edge or Chromium. Write an HTML report, and print that instead.",
-        ),
+        "A PDF needs Chrome, Edge or Chromium. Write an HTML report, and print that instead.",
       );
     case "notPrinted":
-      return refuse(l10n.t("The PDF was not saved. {0}", result.reason));
+      return refuse(`The PDF was not saved. ${result.reason}`);
     case "notWritten":
-      return refuse(
-        l10n.t("{0} cannot be written: {1}.", workspace.asRelativePath(out), result.reason),
-      );
+      return refuse(`${workspace.asRelativePath(out)} cannot be written: ${result.reason}.`);
     default:
       return unreachable(result);
   }
@@ -247,16 +237,15 @@ function toResult(result: ReportResult | undefined, { out }: WriteRequest): Resu
 
 function notifyOfEarlier(count: number): void {
   if (count === 0) return;
-  const text = l10n.t(
-    "The questions have changed. Your answers to the earlier ones are in a section of their own.",
-  );
+  const text =
+    "The questions have changed. Your answers to the earlier ones are in a section of their own.";
   notify("information", text, []);
 }
 
 function refuseTask({ task, line, text }: Extract<ReportResult, { kind: "wrongTask" }>): Refused {
   const name = workspace.asRelativePath(task);
-  const refused = l10n.t("The task {0} has a mistake in line {1}. {2}", name, line, text);
-  void notifyWithButtons("warning", refused, [{ label: l10n.t("Open") }]).then(async (button) => {
+  const refused = `The task ${name} has a mistake in line ${line}. ${text}`;
+  void notifyWithButtons("warning", refused, [{ label: "Open" }]).then(async (button) => {
     if (button !== undefined) await window.showTextDocument(Uri.file(task));
   });
   return { refused };
@@ -267,17 +256,17 @@ async function chosenFile(): Promise<Uri | undefined> {
   const forms = [
     {
       ending: "html",
-      label: l10n.t("HTML"),
-      detail: l10n.t("One file to fill in here and hand in, or to save as PDF"),
+      label: "HTML",
+      detail: "One file to fill in here and hand in, or to save as PDF",
     },
     {
       ending: "md",
-      label: l10n.t("Markdown"),
-      detail: l10n.t("A text to edit freely, with a folder of pictures beside it"),
+      label: "Markdown",
+      detail: "A text to edit freely, with a folder of pictures beside it",
     },
   ] as const;
-  const title = l10n.t("Write Lab Report");
-  const placeholder = l10n.t("Which format do you want?");
+  const title = "Write Lab Report";
+  const placeholder = "Which format do you want?";
   const form = await pickOne({ title, placeholder, items: forms, active: undefined });
   if (form === undefined) return undefined;
   return await window.showSaveDialog({

@@ -1,4 +1,4 @@
-import { commands, FileType, l10n, Range, Uri, window, workspace } from "vscode";
+import { commands, FileType, Range, Uri, window, workspace } from "vscode";
 import type { Opened } from "../../../../hosts/vscode/ui/api.ts";
 import { startArgument } from "../../../../hosts/vscode/ui/arguments.ts";
 import {
@@ -24,13 +24,11 @@ const folderName = "raft-lab-exercise";
  */
 export async function breakFile(raw: unknown, context: WindowContext): Promise<Opened | Refused> {
   if (!workspace.isTrusted) {
-    return refuseUntrusted(
-      l10n.t("This copies files into the workspace. Trust this workspace first."),
-    );
+    return refuseUntrusted("This copies files into the workspace. Trust this workspace first.");
   }
   const exercise =
     createBreakLogExercise(await logsOfLab(context)) ?? createBreakLogExercise(sampleLogs);
-  if (exercise === undefined) return refuse(l10n.t("There is no log to break."));
+  if (exercise === undefined) return refuse("There is no log to break.");
   const folder = Uri.joinPath(workspaceOrStorage(context.extension), folderName);
   const file = Uri.joinPath(folder, exercise.open);
   // Keep the user's changes, unless the user asks for a new copy.
@@ -58,19 +56,15 @@ async function open(
 
 function showInstructions({ line, open: name }: BreakLogExercise, isAnew: boolean): void {
   const anew = {
-    label: l10n.t("Make a New Copy"),
+    label: "Make a New Copy",
     command: "raftLab.breakFile",
     argument: { startAnew: true },
   } as const;
   if (!isAnew) {
-    const text = l10n.t("This is your earlier copy in {0}, as you left it.", folderName);
+    const text = `This is your earlier copy in ${folderName}, as you left it.`;
     return notify("information", text, [anew]);
   }
-  const text = l10n.t(
-    "This is a copy of a node's log, so you can safely break it. For example, change the selected value in line {0} of {1}, then hover over the underlined text.",
-    line,
-    name,
-  );
+  const text = `This is a copy of a node's log, so you can safely break it. For example, change the selected value in line ${line} of ${name}, then hover over the underlined text.`;
   notify("information", text, []);
 }
 

@@ -2,7 +2,6 @@ import {
   CodeLens,
   commands,
   EventEmitter,
-  l10n,
   languages,
   Range,
   window,
@@ -102,7 +101,7 @@ export class StaleLogs implements Disposable {
   #lensesOf(document: TextDocument): CodeLens[] {
     if (document !== window.activeTextEditor?.document || !this.#isStale(document)) return [];
     const end = document.lineCount - 1;
-    const title = l10n.t("The file has changed. Reload");
+    const title = "The file has changed. Reload";
     return [new CodeLens(new Range(end, 0, end, 0), { title, command: reloadCommand })];
   }
 

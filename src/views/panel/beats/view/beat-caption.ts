@@ -1,5 +1,4 @@
 import { html, nothing, type TemplateResult } from "lit";
-import type { Translate } from "../../../wording/index.ts";
 import { paperSectionBadge } from "../../drawing/view/paper-section-badge.ts";
 import type { Send } from "../../drawing/view/view.ts";
 import type { BeatPicture } from "../../protocol/protocol.ts";
@@ -8,14 +7,10 @@ import type { BeatPicture } from "../../protocol/protocol.ts";
 const longText = 112;
 
 /** The large sentence, with the choices of a question or the verdict on a guess. */
-export function renderBeatCaption(
-  beat: BeatPicture,
-  t: Translate,
-  send: Send,
-): TemplateResult | typeof nothing {
+export function renderBeatCaption(beat: BeatPicture, send: Send): TemplateResult | typeof nothing {
   const { text, isThere, paragraphs, section, choices, guess, end } = beat;
   if (end !== null) return nothing;
-  const caption = text === "" ? t("Watch closely.") : text;
+  const caption = text === "" ? "Watch closely." : text;
   const pieces = caption
     .split("**")
     .map((piece, index) => (index % 2 === 1 ? html`<b>${piece}</b>` : piece));
@@ -32,7 +27,7 @@ export function renderBeatCaption(
         guess === null
           ? nothing
           : html`<p class="beat-guess ${isRight ? "is-right" : ""}">
-              ${isRight ? html`<i class="codicon codicon-pass-filled" aria-hidden="true"></i>` : nothing}${guessText(beat, t)}
+              ${isRight ? html`<i class="codicon codicon-pass-filled" aria-hidden="true"></i>` : nothing}${guessText(beat)}
             </p>`
       }
     </div>
@@ -40,11 +35,11 @@ export function renderBeatCaption(
   </div>`;
 }
 
-export function guessText({ guess }: BeatPicture, t: Translate): string {
+export function guessText({ guess }: BeatPicture): string {
   if (guess === null) return "";
   const { chosen, answer } = guess;
-  if (answer === null) return t("You guessed “{0}”. Let us see.", chosen ?? "");
-  if (chosen === answer) return t("You were right: “{0}”.", answer);
-  const answerText = t("The answer is “{0}”.", answer);
-  return chosen === null ? answerText : `${t("You guessed “{0}”.", chosen)} ${answerText}`;
+  if (answer === null) return `You guessed “${chosen ?? ""}”. Let us see.`;
+  if (chosen === answer) return `You were right: “${answer}”.`;
+  const answerText = `The answer is “${answer}”.`;
+  return chosen === null ? answerText : `You guessed “${chosen}”. ${answerText}`;
 }

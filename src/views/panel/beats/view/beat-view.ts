@@ -1,5 +1,4 @@
 import { html, nothing, render, type TemplateResult } from "lit";
-import { createTranslator, type Translate } from "../../../wording/index.ts";
 import { closeButton } from "../../drawing/view/close-button.ts";
 import { html as element } from "../../drawing/view/html.ts";
 import { consumeEvent, isolateButtonKeys } from "../../drawing/view/roving-tabindex.ts";
@@ -50,7 +49,7 @@ export class BeatView {
   }
 
   draw(model: PanelModel, time: number): void {
-    const { picture, strings, showsDetails } = model;
+    const { picture, showsDetails } = model;
     const beat = picture?.beat ?? null;
     const { scene = null, end = null } = beat ?? {};
     const hadFocus = [this.main, this.foot].some((part) => part.contains(document.activeElement));
@@ -61,7 +60,7 @@ export class BeatView {
     setHidden(this.head, beat === null || !hasHead(beat));
     if (picture === null || beat === null) return;
     if (end === null) this.#scene.draw(model, time);
-    this.#drawCaption(beat, picture, showsDetails, createTranslator(strings));
+    this.#drawCaption(beat, picture, showsDetails);
     // A choice or a part of the picture has gone with its beat. The keys must still reach the page.
     if (hadFocus && document.activeElement === document.body)
       this.foot.focus({ preventScroll: true });
@@ -71,47 +70,40 @@ export class BeatView {
     this.#scene.drawMessages(model, time);
   }
 
-  #drawCaption(
-    beat: BeatPicture,
-    picture: PanelPicture,
-    showsDetails: boolean,
-    t: Translate,
-  ): void {
+  #drawCaption(beat: BeatPicture, picture: PanelPicture, showsDetails: boolean): void {
     const key = JSON.stringify({ ...beat, scene: beat.scene !== null, showsDetails });
     if (key === this.#drawn) return;
     this.#drawn = key;
     const { about } = picture.source;
-    const title = about?.kind === "scenario" ? about.name : t("The same in the paper's words");
-    this.#heading.textContent = beat.of === "door" ? t("Raft cluster") : title;
-    this.foot.ariaLabel = beat.of === "tour" ? t("Guided tour") : t("Explanation");
+    const title = about?.kind === "scenario" ? about.name : "The same in the paper's words";
+    this.#heading.textContent = beat.of === "door" ? "Raft cluster" : title;
+    this.foot.ariaLabel = beat.of === "tour" ? "Guided tour" : "Explanation";
     const isUnderPicture = this.hasPicture || lessonParts({ picture, showsDetails }) !== undefined;
     this.foot.className = `beat-foot of-${beat.of}${isUnderPicture ? " under-picture" : ""}`;
     const send = this.#send;
-    render(this.#chapters(beat, title, t), this.head);
-    render(beat.end && endPage(beat.text, beat.end, picture.source, t, send), this.#end);
+    render(this.#chapters(beat, title), this.head);
+    render(beat.end && endPage(beat.text, beat.end, picture.source, send), this.#end);
     render(
       [
-        renderBeatCaption(beat, t, send),
-        beat.of === "door" ? nothing : this.#buttons(beat, showsDetails, t),
+        renderBeatCaption(beat, send),
+        beat.of === "door" ? nothing : this.#buttons(beat, showsDetails),
       ],
       this.#shown,
     );
-    if (beat.isThere) this.#speak(beat, picture, t);
+    if (beat.isThere) this.#speak(beat, picture);
   }
 
   /** A screen reader gets the sentence, and what has changed in the picture since the last beat. */
-  #speak(beat: BeatPicture, picture: PanelPicture, t: Translate): void {
+  #speak(beat: BeatPicture, picture: PanelPicture): void {
     const lines =
-      beat.scene === null || beat.end !== null
-        ? []
-        : sceneScreenReaderLines(beat.scene, picture, t);
+      beat.scene === null || beat.end !== null ? [] : sceneScreenReaderLines(beat.scene, picture);
     const changedLines = lines
       .filter((line) => !this.#lines.includes(line))
       .map((line) => `${line}.`);
     this.#lines = lines;
     const choices = beat.choices.map(({ text }) => text).join(", ");
     const announcement = [
-      guessText(beat, t),
+      guessText(beat),
       beat.text.replaceAll("**", ""),
       choices,
       ...beat.paragraphs,
@@ -120,7 +112,7 @@ export class BeatView {
     this.#spoken.textContent = announcement.filter((text) => text !== "").join(" ");
   }
 
-  #chapters({ chapters, at, count, of }: BeatPicture, title: string, t: Translate): TemplateResult {
+  #chapters({ chapters, at, count, of }: BeatPicture, title: string): TemplateResult {
     const items = chapters.map(({ title: name, first }, index) => {
       const next = chapters[index + 1]?.first ?? count;
       const done = Math.max(0, Math.min(1, (at + 1 - first) / (next - first)));
@@ -132,8 +124,8 @@ export class BeatView {
         <span>${name}</span>
       </button>`;
     });
-    const close = of === "tour" ? t("Close the Tour") : t("Close the Lesson");
-    return html`${items.length === 0 ? html`<b>${title}</b>` : html`<nav aria-label=${t("Chapters")}>${items}</nav>`}
+    const close = of === "tour" ? "Close the Tour" : "Close the Lesson";
+    return html`${items.length === 0 ? html`<b>${title}</b>` : html`<nav aria-label="Chapters">${items}</nav>`}
     ${this.hasPicture || of === "paper" ? closeButton(close, this.#run(of === "lesson" ? "closeScenario" : "endTour")) : nothing}`;
   }
 
@@ -143,7 +135,7 @@ export class BeatView {
     this.foot.focus({ preventScroll: true });
   }
 
-  #buttons(beat: BeatPicture, showsDetails: boolean, t: Translate): TemplateResult {
+  #buttons(beat: BeatPicture, showsDetails: boolean): TemplateResult {
     const { at, count, isThere, choices } = beat;
     // After a click on Next or Back, the space bar must still go on or pause.
     const space = (event: KeyboardEvent) => {
@@ -153,49 +145,49 @@ export class BeatView {
     };
     const isLast = at === count - 1;
     return html`<div class="beat-buttons">
-      <div>${this.#wayToPanel(beat, showsDetails, t)}</div>
+      <div>${this.#wayToPanel(beat, showsDetails)}</div>
       <div @keydown=${space} @keyup=${space}>
         <button
           class="button beat-back"
           aria-disabled=${at < (isThere ? 1 : 0)}
           @click=${this.#run("tourBack")}
         >
-          <i class="codicon codicon-arrow-left" aria-hidden="true"></i>${t("Back")}
+          <i class="codicon codicon-arrow-left" aria-hidden="true"></i>${"Back"}
         </button>
         <button
           class="button beat-next ${choices.length > 0 || isLast ? "" : "primary"}"
           aria-disabled=${isLast}
           @click=${this.#run("tourNext")}
         >
-          ${t("Next")}<i class="codicon codicon-arrow-right" aria-hidden="true"></i>
+          ${"Next"}<i class="codicon codicon-arrow-right" aria-hidden="true"></i>
         </button>
       </div>
       <div>
-        <span class="beat-count">${at < 0 ? "" : t("{0} of {1}", at + 1, count)}</span>
+        <span class="beat-count">${at < 0 ? "" : `${at + 1} of ${count}`}</span>
       </div>
     </div>`;
   }
 
   /** The button that leads from a picture to the whole panel. */
-  #wayToPanel({ of, scene, end }: BeatPicture, showsDetails: boolean, t: Translate) {
+  #wayToPanel({ of, scene, end }: BeatPicture, showsDetails: boolean) {
     if (end !== null) return nothing;
     if (scene !== null) {
       return html`<button
         class="link-button beat-try"
-        title=${t("Opens this moment on the whole panel (H)")}
+        title="Opens this moment on the whole panel (H)"
         @click=${this.#run("goOnFromHere")}
       >
-        ${t("Try it yourself")}
+        ${"Try it yourself"}
       </button>`;
     }
     if (of !== "lesson") return nothing;
     return html`<button
       class="tool wordy details"
       aria-pressed=${showsDetails}
-      title=${t("Show the controls, the events and the timeline")}
+      title="Show the controls, the events and the timeline"
       @click=${this.#toggleDetails}
     >
-      ${t("Details")}
+      ${"Details"}
     </button>`;
   }
 

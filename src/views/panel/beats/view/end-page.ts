@@ -1,5 +1,4 @@
 import { html, type TemplateResult } from "lit";
-import type { Translate } from "../../../wording/index.ts";
 import { startClusterCommand } from "../../cluster/available-commands.ts";
 import type { Send } from "../../drawing/view/view.ts";
 import {
@@ -15,13 +14,12 @@ export function endPage(
   title: string,
   { points, guesses }: TourEndPicture,
   limits: SourceInfo,
-  t: Translate,
   send: Send,
 ): TemplateResult {
   const start =
     limits.hiddenCluster === undefined
-      ? startClusterCommand(limits, t)
-      : ({ command: "endTour", title: t("Go to Your Cluster") } as const);
+      ? startClusterCommand(limits)
+      : ({ command: "endTour", title: "Go to Your Cluster" } as const);
   const commandButton = (label: string, command: PanelCommand, more = {}) =>
     hostSupports(limits, command)
       ? html`<button
@@ -36,7 +34,7 @@ export function endPage(
     <h2><i class="codicon codicon-pass-filled" aria-hidden="true"></i>${title}</h2>
     <div class="end-columns">
       <section>
-        <h3>${t("You now know")}</h3>
+        <h3>You now know</h3>
         <ul>
           ${points.map((point) => html`<li>${point}</li>`)}
         </ul>
@@ -45,27 +43,27 @@ export function endPage(
         guesses.length === 0
           ? null
           : html`<section>
-              <h3>${t("Your guesses: {0} of {1} right", right, guesses.length)}</h3>
+              <h3>${`Your guesses: ${right} of ${guesses.length} right`}</h3>
               <ul class="end-guesses">
-                ${guesses.map((guess) => guessItem(guess, t))}
+                ${guesses.map((guess) => guessItem(guess))}
               </ul>
             </section>`
       }
     </div>
     <div class="buttons">
-      ${commandButton(start.title, start.command)} ${commandButton(t("Solve a Puzzle"), "practise")}
-      ${commandButton(t("See the Details"), "startTour", { inPapersWords: true })}
+      ${commandButton(start.title, start.command)} ${commandButton("Solve a Puzzle", "practise")}
+      ${commandButton("See the Details", "startTour", { inPapersWords: true })}
     </div>
   </div>`;
 }
 
-function guessItem({ question, chosen, answer }: ReaderGuess, t: Translate): TemplateResult {
+function guessItem({ question, chosen, answer }: ReaderGuess): TemplateResult {
   const isRight = chosen === answer;
   return html`<li class=${isRight ? "is-right" : ""}>
     <i
       class="codicon codicon-${isRight ? "check" : "close"}"
       role="img"
-      aria-label=${isRight ? t("right") : t("wrong")}
+      aria-label=${isRight ? "right" : "wrong"}
     ></i>
     <span>${question} ${isRight ? null : html`<s>${chosen}</s>`} <b>${answer}</b></span>
   </li>`;

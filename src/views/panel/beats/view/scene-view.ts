@@ -1,5 +1,4 @@
 import { html, nothing, render, svg, type TemplateResult } from "lit";
-import { createTranslator, type Translate } from "../../../wording/index.ts";
 import { drawnTimer } from "../../cluster/drawn-timer.ts";
 import { partitionSides } from "../../cluster/partition.ts";
 import { fonts } from "../../drawing/fonts.ts";
@@ -36,7 +35,6 @@ interface Drawing extends SceneMessageContext {
   readonly scene: ScenePicture;
   readonly layout: SceneLayout;
   readonly positions: ReadonlyMap<string, ScenePosition>;
-  readonly t: Translate;
   readonly send: Send;
 }
 
@@ -62,7 +60,7 @@ export class SceneView implements View {
   }
 
   draw(model: PanelModel, time: number): void {
-    const { picture, strings } = model;
+    const { picture } = model;
     const { beat = null } = picture ?? {};
     if (picture === null || beat?.scene == null) return;
     const { scene } = beat;
@@ -78,20 +76,10 @@ export class SceneView implements View {
     const wall = one && other && partitionLineBetween(one, other);
     const colourOf = (term: number) =>
       scene.parts.includes("terms") ? term : scene.parts.includes("roles") ? 1 : 0;
-    const drawing = {
-      picture,
-      beat,
-      scene,
-      layout,
-      positions,
-      wall,
-      colourOf,
-      t: createTranslator(strings),
-      send: this.#send,
-    };
+    const drawing = { picture, beat, scene, layout, positions, wall, colourOf, send: this.#send };
     this.#drawn = drawing;
     render(
-      html`<svg viewBox=${viewBoxOf(layout)} role="group" aria-label=${drawing.t("Cluster")}>
+      html`<svg viewBox=${viewBoxOf(layout)} role="group" aria-label="Cluster">
         <path class="scene-links" d=${linksOf(drawing)} />
         ${scene.marks.map((mark) => markView(mark, drawing))} ${wallView(drawing)}
         ${scene.clients.map((client) => clientView(client, drawing))}
@@ -157,14 +145,14 @@ function markView({ nodes, label }: ScenePicture["marks"][number], { positions }
     <text class="scene-mark-label" x=${x} y=${y + below + 6}>${label}</text>`;
 }
 
-function wallView({ wall, layout: { width, height }, scene, picture, t, send }: Drawing) {
+function wallView({ wall, layout: { width, height }, scene, picture, send }: Drawing) {
   if (wall === undefined) return nothing;
   const isUpright = wall.axis === "x";
   const d = isUpright ? `M${wall.at} 16V${height - 16}` : `M8 ${wall.at}H${width - 8}`;
   const middle = isUpright ? `${wall.at} ${height - 110}` : `${width * 0.7} ${wall.at}`;
   const isInvited = scene.invited?.kind === "cut";
   const isCut = picture.cutLinks.length > 0;
-  const label = isCut ? t("Repair the network") : t("Cut the network");
+  const label = isCut ? "Repair the network" : "Cut the network";
   return clickable(
     isInvited ? { request: goOn, label } : undefined,
     send,
@@ -177,11 +165,11 @@ function wallView({ wall, layout: { width, height }, scene, picture, t, send }: 
 /** The arrow of a mouse, at the lower right of what the reader is asked to click. */
 const pointer = svg`<path class="scene-pointer" d="M30 30v38l9.5-8.5 6.5 15 7-3-6.5-14.5h13z" />`;
 
-function clientView(client: SceneClient, { positions, scene, t, send }: Drawing) {
+function clientView(client: SceneClient, { positions, scene, send }: Drawing) {
   const position = positions.get(client.id);
   if (position === undefined || client.node === null) return nothing;
   const isInvited = scene.invited?.kind === "client" && scene.invited.id === client.id;
-  const word = isInvited ? "" : formatClientState(client, t);
+  const word = isInvited ? "" : formatClientState(client);
   const spoken = word === "" ? client.name : `${client.name}: ${word}`;
   return svg`<g class="scene-client is-${client.state}" transform=${`translate(${position.x} ${position.y})`}>
     ${clickable(
@@ -196,7 +184,7 @@ function clientView(client: SceneClient, { positions, scene, t, send }: Drawing)
 }
 
 function nodeView(node: NodePicture, drawing: Drawing, time: number) {
-  const { picture, scene, positions, colourOf, t, send } = drawing;
+  const { picture, scene, positions, colourOf, send } = drawing;
   const position = positions.get(node.id);
   if (position === undefined) return nothing;
   const role = scene.parts.includes("roles") ? node.role : "follower";
@@ -207,7 +195,7 @@ function nodeView(node: NodePicture, drawing: Drawing, time: number) {
     isStale: false,
     term: colourOf(node.currentTerm),
   };
-  const { inside, term, label, spoken } = formatSceneNode(node, scene, picture, t);
+  const { inside, term, label, spoken } = formatSceneNode(node, scene, picture);
   const timer = scene.parts.includes("timers") ? drawnTimer(node, picture, time) : null;
   const track = roleOutline(look, figureRadius, timerDistance);
   const isInvited = scene.invited?.kind === "node" && scene.invited.id === node.id;

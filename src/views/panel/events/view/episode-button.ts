@@ -1,6 +1,6 @@
 import { html as template, nothing, render } from "lit";
 import { termColourStyle } from "../../../frame/view/index.ts";
-import { minutesText, type Translate } from "../../../wording/index.ts";
+import { minutesText } from "../../../wording/index.ts";
 import { html } from "../../drawing/view/html.ts";
 import type { EpisodeRow } from "../../protocol/protocol.ts";
 import { withCould } from "../../drawing/view/could.ts";
@@ -19,7 +19,6 @@ export function drawEpisode(
   button: HTMLElement,
   { seq, time, isOngoing, entry, text, section, lines, could, opensMessage }: EpisodeRow,
   instead: string | undefined,
-  t: Translate,
 ): void {
   const isOpen = lines !== undefined;
   const title = entry === undefined ? text : `${entry.text} ${text}`;
@@ -27,7 +26,7 @@ export function drawEpisode(
   if (button.ariaExpanded !== expanded) button.ariaExpanded = expanded;
   if (button.title !== title) button.title = title;
   const chevron = opensMessage ? "mail" : isOpen ? "chevron-down" : "chevron-right";
-  const shownTime = isOngoing ? t("now") : minutesText(time);
+  const shownTime = isOngoing ? "now" : minutesText(time);
   const chip =
     entry === undefined
       ? nothing

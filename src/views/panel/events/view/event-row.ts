@@ -1,4 +1,3 @@
-import type { Translate } from "../../../wording/index.ts";
 import { bareMomentTime } from "../../cluster/moment-time.ts";
 import { iconOf } from "../event-filter.ts";
 import { printedAfterCrashText, printLocation, type ListLine } from "../print-list.ts";
@@ -22,8 +21,8 @@ export interface EventRow {
   readonly extras: readonly HTMLElement[];
 }
 
-export function eventRow(line: ListLine, source: SourceInfo, t: Translate, send: Send): EventRow {
-  const button = momentButton(line, t);
+export function eventRow(line: ListLine, source: SourceInfo, send: Send): EventRow {
+  const button = momentButton(line);
   button.prepend(html("span", "event-time", bareMomentTime(source, line.time)));
   const kind = "icon" in line ? "event" : line.kind;
   // A process prints lines, and does not say where in its code.
@@ -32,15 +31,15 @@ export function eventRow(line: ListLine, source: SourceInfo, t: Translate, send:
   const location =
     hasLocation && !hasEditor ? [html("span", "muted print-place", printLocation(line))] : [];
   const extras = [
-    ...(hasLocation && hasEditor ? [locationLink(line, t, send)] : []),
-    ...(canBeDebugged(source) && kind !== "folded" ? [debugButton(line.seq, t, send)] : []),
+    ...(hasLocation && hasEditor ? [locationLink(line, send)] : []),
+    ...(canBeDebugged(source) && kind !== "folded" ? [debugButton(line.seq, send)] : []),
   ];
   const after = [...location, ...extras];
   if (after.length === 0) return { element: button, button, extras };
   return { element: html("div", `list-row ${kind}-row`, button, ...after), button, extras };
 }
 
-function momentButton(line: ListLine, t: Translate): HTMLElement {
+function momentButton(line: ListLine): HTMLElement {
   if ("icon" in line) {
     const { icon, text, section } = line;
     const button = buttonOf(line, icon, codicon(iconOf(icon)), text);
@@ -49,20 +48,20 @@ function momentButton(line: ListLine, t: Translate): HTMLElement {
     return button;
   }
   if (line.kind === "folded") {
-    return buttonOf(line, "folded", codicon("ellipsis"), t("{0} prints", line.count));
+    return buttonOf(line, "folded", codicon("ellipsis"), `${line.count} prints`);
   }
   const { by, isLeftOver, text } = line;
-  const who = isLeftOver ? `${by} ${printedAfterCrashText(t)}` : by;
+  const who = isLeftOver ? `${by} ${printedAfterCrashText()}` : by;
   const content = who === null ? [text] : [html("span", "print-by", `${who}: `), text];
   const button = buttonOf(line, "print", codicon("quote"), ...content);
   button.title = text;
   return button;
 }
 
-function locationLink(print: PrintLine, t: Translate, send: Send): HTMLElement {
+function locationLink(print: PrintLine, send: Send): HTMLElement {
   const { file, line } = print;
   const link = html("button", "link-button print-place", printLocation(print));
-  link.title = t("Go to Code");
+  link.title = "Go to Code";
   link.addEventListener("click", () => send({ kind: "run", command: "goToCode", file, line }));
   link.addEventListener("keydown", isolateButtonKeys);
   return link;

@@ -15,7 +15,6 @@ import {
   type PanelPicture,
   type SourceInfo,
 } from "../../protocol/protocol.ts";
-import { createTranslator, type Translate } from "../../../wording/index.ts";
 import { bareMomentTime } from "../../cluster/moment-time.ts";
 import { drawEpisode, episodeButton } from "./episode-button.ts";
 import { eventRow, type EventRow } from "./event-row.ts";
@@ -158,8 +157,7 @@ export class EventsView implements View {
       before.showsDetails === showsDetails
     )
       return;
-    const t = createTranslator(model.strings);
-    this.#drawHead(t);
+    this.#drawHead();
     this.#head.toggleAttribute("hidden", !hasHead);
     this.#title.classList.toggle("visually-hidden", prints !== null);
     // A hidden list is drawn as soon as it becomes visible.
@@ -183,16 +181,16 @@ export class EventsView implements View {
     const all = itemsOf(picture, listsAll, filter);
     const shown = isLow ? lowItems(all, seq, inHeadline) : all;
     this.#list.classList.toggle("has-episodes", episodes !== null && !listsAll);
-    this.#drawAllButton(picture, t);
+    this.#drawAllButton(picture);
     this.#list.classList.toggle("has-only-prints", prints?.choice.isAlone === true);
     // The rows get their buttons for the debugger when the run has ended.
-    if (before?.hasDebugger !== hasDebugger) this.#drawRows([], picture.source, t);
-    this.#drawRows(shown, picture.source, t);
+    if (before?.hasDebugger !== hasDebugger) this.#drawRows([], picture.source);
+    this.#drawRows(shown, picture.source);
     this.#drawMoment(shown, seq);
     this.#drawReason(shown, isLow ? null : reason);
     this.#revealToggled();
     this.#none.hidden = shown.length > 0;
-    this.#none.textContent = emptyText(picture, filter, t);
+    this.#none.textContent = emptyText(picture, filter);
     const hasMoved = before === null || before.seq !== seq;
     const isKept = hasMoved && this.#keepClicked();
     const isOtherList = JSON.stringify(before?.prints?.choice) !== JSON.stringify(prints?.choice);
@@ -245,30 +243,29 @@ export class EventsView implements View {
     this.#list.classList.toggle("is-following", this.#isAtEnd);
   }
 
-  #drawHead(t: Translate): void {
+  #drawHead(): void {
     if (this.#title.textContent !== "") return;
-    this.#title.textContent = t("Events");
-    this.#title.title = t(
-      "Heartbeats and other routine events are left out. Click an event to go to its moment.",
-    );
-    this.#list.setAttribute("aria-label", t("Events"));
-    this.#all.title = t("One line for each event, in the order of time");
-    this.#filter.placeholder = t("Node or text");
-    this.#filter.setAttribute("aria-label", t("Filter events by node or text"));
-    this.#toggle.title = t("Filter events");
+    this.#title.textContent = "Events";
+    this.#title.title =
+      "Heartbeats and other routine events are left out. Click an event to go to its moment.";
+    this.#list.setAttribute("aria-label", "Events");
+    this.#all.title = "One line for each event, in the order of time";
+    this.#filter.placeholder = "Node or text";
+    this.#filter.setAttribute("aria-label", "Filter events by node or text");
+    this.#toggle.title = "Filter events";
     this.#toggle.setAttribute("aria-label", this.#toggle.title);
     this.#toggle.setAttribute("aria-expanded", "false");
   }
 
-  #drawAllButton({ events, episodes, prints }: PanelPicture, t: Translate): void {
+  #drawAllButton({ events, episodes, prints }: PanelPicture): void {
     const hasMore = episodes !== null || events.some(({ isDetail }) => isDetail);
     this.#all.hidden = !hasMore || prints?.choice.isAlone === true;
-    const text = this.#wantsAll ? t("Show Fewer") : t("Show All");
+    const text = this.#wantsAll ? "Show Fewer" : "Show All";
     if (this.#all.textContent !== text) this.#all.textContent = text;
   }
 
   /** Keeps the rows that stay, so that the focus and the scroll position of the list stay too. */
-  #drawRows(shown: readonly EventListItem[], source: SourceInfo, t: Translate): void {
+  #drawRows(shown: readonly EventListItem[], source: SourceInfo): void {
     const wanted = new Map(shown.map((item) => [item.key, item]));
     for (const [key, { element, item }] of this.#rows) {
       if (isSameRow(item, wanted.get(key))) continue;
@@ -277,7 +274,7 @@ export class EventsView implements View {
     }
     let next: HTMLElement | null = null;
     for (const item of shown.toReversed()) {
-      const row = { ...(this.#rows.get(item.key) ?? this.#newRow(item, source, t)), item };
+      const row = { ...(this.#rows.get(item.key) ?? this.#newRow(item, source)), item };
       this.#rows.set(item.key, row);
       if (!this.#isBefore(row.element, next)) this.#lines.insertBefore(row.element, next);
       if (item.kind === "episode")
@@ -285,7 +282,6 @@ export class EventsView implements View {
           row.button,
           item.episode,
           item.episode.seq === this.#drawn?.inHeadline ? this.#drawn.origin : undefined,
-          t,
         );
       next = row.element;
     }
@@ -299,8 +295,8 @@ export class EventsView implements View {
     return row.parentNode !== null && after === next;
   }
 
-  #newRow(item: EventListItem, source: SourceInfo, t: Translate): EventRow {
-    if (item.kind === "line") return eventRow(item.line, source, t, this.#send);
+  #newRow(item: EventListItem, source: SourceInfo): EventRow {
+    if (item.kind === "line") return eventRow(item.line, source, this.#send);
     const button = episodeButton(item.episode);
     return { element: button, button, extras: [] };
   }
@@ -448,13 +444,13 @@ function isSameRow(one: EventListItem, other: EventListItem | undefined): boolea
   return other?.kind === "line" && content(one.line) === content(other.line);
 }
 
-function emptyText({ prints, source }: PanelPicture, filter: string, t: Translate): string {
+function emptyText({ prints, source }: PanelPicture, filter: string): string {
   if (prints?.choice.isAlone !== true) {
-    return filter === "" ? t("Nothing has happened yet.") : t("No event matches the filter.");
+    return filter === "" ? "Nothing has happened yet." : "No event matches the filter.";
   }
   if (prints.count === 0) {
-    if (isOfOwnNodes(source)) return t("Your nodes have printed nothing.");
-    return t("Nothing was printed. Add a print and run this seed again: the run stays the same.");
+    if (isOfOwnNodes(source)) return "Your nodes have printed nothing.";
+    return "Nothing was printed. Add a print and run this seed again: the run stays the same.";
   }
-  return filter === "" ? t("This node printed nothing.") : t("No print matches the filter.");
+  return filter === "" ? "This node printed nothing." : "No print matches the filter.";
 }

@@ -1,5 +1,4 @@
 import { html as template, nothing, render } from "lit";
-import { createTranslator } from "../../../wording/index.ts";
 import type { PanelModel } from "../../model.ts";
 import { hasDiagnosis } from "../../protocol/protocol.ts";
 import { nodeNameLookup } from "../../cluster/node-status.ts";
@@ -27,7 +26,7 @@ export class PrintSwitch {
   }
 
   /** Also asks the host for other prints if the choice, the selection or the filter has changed. */
-  draw({ picture, selection, strings }: PanelModel, filter: string): void {
+  draw({ picture, selection }: PanelModel, filter: string): void {
     if (picture?.prints == null) return;
     const selected = selection?.kind === "node" ? selection.node : null;
     const { count } = picture.prints;
@@ -45,14 +44,13 @@ export class PrintSwitch {
     const drawn = `${shown} ${selected} ${count}`;
     if (drawn === this.#drawn) return;
     this.#drawn = drawn;
-    const t = createTranslator(strings);
     const button = (each: Shown, text: unknown) =>
       template`<button aria-pressed=${String(each === shown)} @click=${() => this.#choose(each)}>${text}</button>`;
     this.element.hidden = false;
     render(
-      template`${button("events", t("Events"))}
-        ${button("prints", template`${t("Prints")} <span class="print-count">${count}</span>`)}
-        ${selected === null ? nothing : button("node", t("Prints of {0}", nodeNameLookup(picture)(selected)))}`,
+      template`${button("events", "Events")}
+        ${button("prints", template`${"Prints"} <span class="print-count">${count}</span>`)}
+        ${selected === null ? nothing : button("node", `Prints of ${nodeNameLookup(picture)(selected)}`)}`,
       this.element,
     );
   }

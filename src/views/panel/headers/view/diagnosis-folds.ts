@@ -63,31 +63,28 @@ type FoldOf = (diagnosis: Diagnosis, context: DiagnosisViewContext) => Diagnosis
 const counterexample: FoldOf = (diagnosis, context) => {
   const { harm } = diagnosis;
   if (harm === undefined) return undefined;
-  const { t } = context;
-  const content = counterexampleView(formatCounterexample(harm, diagnosis, t), (location) =>
+  const content = counterexampleView(formatCounterexample(harm, diagnosis), (location) =>
     codeLink(location, location.text, context),
   );
-  return { name: "story", title: t("What happened"), content };
+  return { name: "story", title: "What happened", content };
 };
 
 const why: FoldOf = ({ cause }, context) => {
   if (cause === null) return undefined;
   const [first, ...others] = cause.places;
-  const texts = reasonsTexts(cause, context.t);
+  const texts = reasonsTexts(cause);
   if (texts.length + others.length + (first?.related?.length ?? 0) === 0) return undefined;
   const content = html`${paragraphs(texts)} ${first && renderRelatedLines(first, context)}
   ${others.map((location) => [renderSourceLocation(location, context), renderRelatedLines(location, context)])}`;
-  return { name: "why", title: context.t("Why"), content };
+  return { name: "why", title: "Why", content };
 };
 
 const calls: FoldOf = (diagnosis, context) => {
   const { service } = diagnosis;
   if (service === undefined) return undefined;
-  const { t } = context;
   const stepOf = ({ text, seq }: RequestHistory["steps"][number]) =>
     html`<li>
-      ${text}
-      ${(seq !== undefined && momentLink({ seq, cause: null }, t("Show"), context)) || nothing}
+      ${text} ${(seq !== undefined && momentLink({ seq, cause: null }, "Show", context)) || nothing}
     </li>`;
   const histories = service.requests.map(
     ({ text, steps }) =>
@@ -98,99 +95,94 @@ const calls: FoldOf = (diagnosis, context) => {
         </ul>
       </div>`,
   );
-  const content = html`${paragraphs(symptomTexts(diagnosis, t))} ${histories}
+  const content = html`${paragraphs(symptomTexts(diagnosis))} ${histories}
   ${service.notes.map((text) => html`<p class="muted">${text}</p>`)}`;
-  return { name: "calls", title: serviceFailureHeading(diagnosis, t), content };
+  return { name: "calls", title: serviceFailureHeading(diagnosis), content };
 };
 
 const earlierMistake: FoldOf = ({ earlier }, context) => {
   if (earlier === undefined) return undefined;
-  const { picture, t, send } = context;
+  const { picture, send } = context;
   const { seq, places } = earlier;
-  const [fact, ...reasons] = causeTexts(earlier, t);
-  const content = html`<p><b>${earlierCauseLabel(earlier, t)}</b> ${fact}</p>
+  const [fact, ...reasons] = causeTexts(earlier);
+  const content = html`<p><b>${earlierCauseLabel(earlier)}</b> ${fact}</p>
     ${paragraphs(reasons)}
     ${places.slice(0, 1).map((location) => renderSourceLocation(location, context))}
     <p class="diagnosis-links">
-      ${momentLink({ seq, cause: earlier }, t("Go to That Moment"), context)}
-      ${canBeDebugged(picture.source) ? debugButton(seq, t, send) : nothing}
+      ${momentLink({ seq, cause: earlier }, "Go to That Moment", context)}
+      ${canBeDebugged(picture.source) ? debugButton(seq, send) : nothing}
     </p>`;
-  return { name: "earlier", title: t("Earlier mistake"), icon: "warning", content };
+  return { name: "earlier", title: "Earlier mistake", icon: "warning", content };
 };
 
 const ending: FoldOf = (diagnosis, context) => {
-  const { t } = context;
   const { lastEvents, evidence = [] } = diagnosis;
-  const complaint = complaintBelowHeadline(diagnosis, t);
+  const complaint = complaintBelowHeadline(diagnosis);
   if (complaint.length + lastEvents.length + evidence.length === 0) return undefined;
   const facts = evidence.map(
     ({ text, place }) =>
-      html`${text} ${place && codeLink(place, formatSourceLocation(place, t), context)}`,
+      html`${text} ${place && codeLink(place, formatSourceLocation(place), context)}`,
   );
-  const content = html`${paragraphs(complaint)} ${list(t("The last events"), lastEvents)}
-  ${list(t("When the test failed"), facts)}`;
-  return { name: "ending", title: t("How it ended"), content };
+  const content = html`${paragraphs(complaint)} ${list("The last events", lastEvents)}
+  ${list("When the test failed", facts)}`;
+  return { name: "ending", title: "How it ended", content };
 };
 
 const otherTests: FoldOf = (shown, context) => {
-  const { picture, t } = context;
+  const { picture } = context;
   const others = picture.source.diagnoses?.filter((each) => each !== shown) ?? [];
   if (others.length === 0) return undefined;
-  const title =
-    others.length === 1 ? t("1 more test failed") : t("{0} more tests failed", others.length);
+  const title = others.length === 1 ? "1 more test failed" : `${others.length} more tests failed`;
   const content = others.map(
     (each) =>
       html`<p>
-        ${diagnosisText(each, t)} ${each.cause === null ? testerComplaintText(each, t) : nothing}
-        ${momentLink(each, t("Show {0}", each.test), context)}
+        ${diagnosisText(each)} ${each.cause === null ? testerComplaintText(each) : nothing}
+        ${momentLink(each, `Show ${each.test}`, context)}
       </p>`,
   );
   return { name: "others", title, content };
 };
 
-const warnings: FoldOf = (_, { picture, t }) => {
+const warnings: FoldOf = (_, { picture }) => {
   const { warnings: all = [] } = picture.source;
   if (all.length === 0) return undefined;
-  const title = all.length === 1 ? t("1 warning") : t("{0} warnings", all.length);
+  const title = all.length === 1 ? "1 warning" : `${all.length} warnings`;
   return { name: "warnings", title, icon: "warning", content: all.map(warningLines) };
 };
 
-const notChecked: FoldOf = (_, { picture: { source }, t }) => {
+const notChecked: FoldOf = (_, { picture: { source } }) => {
   if (source.summary !== undefined) {
-    const content = renderOwnNodesSummary(source.summary, t);
-    return { name: "missing", title: t("What works"), content };
+    const content = renderOwnNodesSummary(source.summary);
+    return { name: "missing", title: "What works", content };
   }
-  const all = [
-    ...(source.missing ?? []),
-    ...(isOfOwnNodes(source) ? [unobservedStateNote(t)] : []),
-  ];
+  const all = [...(source.missing ?? []), ...(isOfOwnNodes(source) ? [unobservedStateNote()] : [])];
   if (all.length === 0) return undefined;
-  const title = t("Not checked ({0})", all.length);
+  const title = `Not checked (${all.length})`;
   return { name: "missing", title, content: paragraphs([...new Set(all)]) };
 };
 
 const aboutRun: FoldOf = (_, context) => {
-  const { picture, t } = context;
+  const { picture } = context;
   const { about, file, remarks = [], guesses = [] } = picture.source;
   const isLiveOwn = about?.kind === "ownNodes" && file === undefined;
   const what = isLiveOwn
-    ? html`${t("Your own nodes")} · ${about.wire} · ${nodesFileLink(picture.source, context)}`
-    : html`${file === undefined ? t("Recorded test") : describeSavedRun(about, file, t)}${renderSeed(about, t)}`;
-  const unrecorded = unrecordedText(about, t);
+    ? html`${"Your own nodes"} · ${about.wire} · ${nodesFileLink(picture.source, context)}`
+    : html`${file === undefined ? "Recorded test" : describeSavedRun(about, file)}${renderSeed(about)}`;
+  const unrecorded = unrecordedText(about);
   const content = html`${paragraphs(remarks)}
     <p class="muted">${what}</p>
     ${unrecorded === undefined ? nothing : html`<p class="muted">${unrecorded}</p>`}
     ${
       guesses.length === 0
         ? nothing
-        : html`<h3>${t("How messages are read")}</h3>
-            ${renderGuessedMessageKinds(guesses, t)}`
+        : html`<h3>How messages are read</h3>
+            ${renderGuessedMessageKinds(guesses)}`
     }`;
   if (remarks.length > 0) {
-    const title = remarks.length === 1 ? t("1 note") : t("{0} notes", remarks.length);
+    const title = remarks.length === 1 ? "1 note" : `${remarks.length} notes`;
     return { name: "run", title, icon: "info", content };
   }
-  const title = virtualSeedOf(about) === undefined ? t("This run") : t("Seed");
+  const title = virtualSeedOf(about) === undefined ? "This run" : "Seed";
   return { name: "run", title, content };
 };
 

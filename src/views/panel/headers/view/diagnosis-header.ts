@@ -1,11 +1,6 @@
 import { html, nothing, type TemplateResult } from "lit";
 import type { Diagnosis } from "../../../../rules/index.ts";
-import {
-  causeHeading,
-  diagnosisHeadline,
-  violationTitle,
-  type Translate,
-} from "../../../wording/index.ts";
+import { causeHeading, diagnosisHeadline, violationTitle } from "../../../wording/index.ts";
 import { isMomentKept } from "../../cluster/shown-diagnosis.ts";
 import type { PanelAction } from "../../cluster/panel-action.ts";
 import { closeButton } from "../../drawing/view/close-button.ts";
@@ -31,7 +26,7 @@ export function diagnosisHeader(
   fold: OpenFold,
   context: DiagnosisViewContext,
 ): TemplateResult {
-  const { picture, t, send } = context;
+  const { picture, send } = context;
   const { source } = picture;
   const { cause } = diagnosis;
   const icon = cause === null ? "question" : cause.isHint ? "warning" : "error";
@@ -39,77 +34,70 @@ export function diagnosisHeader(
   const summaryFold = source.summary === undefined ? null : "missing";
   // The calls are the diagnosis of a service, so they are in sight at first.
   const { name = diagnosis.service?.requests.length ? "calls" : summaryFold } = fold;
-  const close = source.file === undefined ? t("Close the Test") : t("Close the Run");
-  return html`<section class="scenario diagnosis" aria-label=${t("Diagnosis")}>
+  const close = source.file === undefined ? "Close the Test" : "Close the Run";
+  return html`<section class="scenario diagnosis" aria-label="Diagnosis">
     <div class="diagnosis-title">
       <i class=${`codicon codicon-${icon}`} aria-hidden="true"></i>
       <div>
-        <h2>${titleOf(diagnosis, source, t)}</h2>
-        <span class="muted">${outcomeOf(diagnosis, source, t)} ${causeHeading(diagnosis, t)}</span>
+        <h2>${titleOf(diagnosis, source)}</h2>
+        <span class="muted">${outcomeOf(diagnosis, source)} ${causeHeading(diagnosis)}</span>
       </div>
       ${source.hasControl ? nothing : closeButton(close, () => send({ kind: "run", command: "closeRun" }))}
     </div>
-    <p class="diagnosis-cause">${diagnosisHeadline(diagnosis, t)}</p>
+    <p class="diagnosis-cause">${diagnosisHeadline(diagnosis)}</p>
     ${cause === null ? momentLine(diagnosis, context) : location && renderSourceLocation(location, context)}
     <div class="diagnosis-buttons">
-      ${mainButton(nextStep(diagnosis, context), context)} ${rerunButton(source, t, context)}
+      ${mainButton(nextStep(diagnosis, context), context)} ${rerunButton(source, context)}
     </div>
     ${problemLine(source.file)} ${foldsPart(diagnosisFolds(diagnosis, context), { ...fold, name })}
   </section>`;
 }
 
-function titleOf(
-  { test, harm }: Diagnosis,
-  { file, about, group }: SourceInfo,
-  t: Translate,
-): string {
-  if (harm !== undefined) return file?.name ?? t("Short test");
-  return file?.name ?? (about?.kind === "ownNodes" ? about.name : testTitle(test, group, t));
+function titleOf({ test, harm }: Diagnosis, { file, about, group }: SourceInfo): string {
+  if (harm !== undefined) return file?.name ?? "Short test";
+  return file?.name ?? (about?.kind === "ownNodes" ? about.name : testTitle(test, group));
 }
 
 /** The words after the title. In virtual time, a broken rule has a diagnosis even if the tester passes. */
-function outcomeOf({ test, harm }: Diagnosis, source: SourceInfo, t: Translate): string {
+function outcomeOf({ test, harm }: Diagnosis, source: SourceInfo): string {
   if (isOfOwnNodes(source)) return "·";
-  if (harm !== undefined) return `· ${violationTitle(harm, t)}`;
-  if (source.file !== undefined) return `· ${t("{0} failed.", test)}`;
-  return source.verdict?.outcome === "passed" ? t("passed, but broke a rule.") : t("failed.");
+  if (harm !== undefined) return `· ${violationTitle(harm)}`;
+  if (source.file !== undefined) return `· ${test} failed.`;
+  return source.verdict?.outcome === "passed" ? "passed, but broke a rule." : "failed.";
 }
 
 /** Without a cause there is no line, so the head leads to the moment at which to begin. */
 function momentLine(diagnosis: Diagnosis, context: DiagnosisViewContext): TemplateResult {
-  const { picture, t } = context;
+  const { picture } = context;
   if (!isMomentKept(diagnosis.seq, picture)) {
     return html`<p class="diagnosis-place">
-      ${t("The recording does not have the end of this test.")}
+      ${"The recording does not have the end of this test."}
     </p>`;
   }
   const finding = picture.findings.find(({ seq, isHint }) => seq === diagnosis.seq && !isHint);
   const text =
     finding === undefined
-      ? t("Begin at the last message of the test, and step back")
-      : t("Start where the bug first appears: {0}", finding.text);
+      ? "Begin at the last message of the test, and step back"
+      : `Start where the bug first appears: ${finding.text}`;
   return html`<p class="diagnosis-place">${momentLink(diagnosis, text, context)}</p>`;
 }
 
-function nextStep(
-  { test, seq, cause }: Diagnosis,
-  { picture, t }: DiagnosisViewContext,
-): PanelAction {
+function nextStep({ test, seq, cause }: Diagnosis, { picture }: DiagnosisViewContext): PanelAction {
   const step = (command: PanelAction["command"], icon: string, text: string, target = {}) => {
     return { command, icon, text, target, isEnabled: true };
   };
   if (canBeDebugged(picture.source) && seq > 0) {
-    return step("debugMoment", "debug-alt", t("Debug This Moment"), { diagnosis: test });
+    return step("debugMoment", "debug-alt", "Debug This Moment", { diagnosis: test });
   }
   const [location] = cause?.places ?? [];
   if (location !== undefined) {
     const { file, line } = location;
-    return step("goToCode", "go-to-file", t("Go to Code"), { file, line });
+    return step("goToCode", "go-to-file", "Go to Code", { file, line });
   }
   // Only a seed has prints, variables and the debugger.
   return isOfOwnNodes(picture.source)
-    ? step("followAccounts", "output", t("Show Node Output"))
-    : step("findFailure", "search", t("Find a Failure in Virtual Time"));
+    ? step("followAccounts", "output", "Show Node Output")
+    : step("findFailure", "search", "Find a Failure in Virtual Time");
 }
 
 function mainButton(

@@ -1,10 +1,6 @@
 import { html, nothing, type TemplateResult } from "lit";
 import type { Cause, SourceLocation, SupportingLine } from "../../../../rules/index.ts";
-import {
-  formatSourceLocation,
-  formatSupportingLine,
-  type Translate,
-} from "../../../wording/index.ts";
+import { formatSourceLocation, formatSupportingLine } from "../../../wording/index.ts";
 import { isMomentKept, nodeAtFault } from "../../cluster/shown-diagnosis.ts";
 import type { ViewContext } from "../../drawing/view/view.ts";
 import { hostSupports, type PanelPicture } from "../../protocol/protocol.ts";
@@ -12,7 +8,6 @@ import { hostSupports, type PanelPicture } from "../../protocol/protocol.ts";
 /** What the parts of a diagnosis need to draw themselves. */
 export interface DiagnosisViewContext extends ViewContext {
   readonly picture: PanelPicture;
-  readonly t: Translate;
 }
 
 /** A location as a link, with its code. */
@@ -21,7 +16,7 @@ export function renderSourceLocation(
   context: DiagnosisViewContext,
 ): TemplateResult {
   const code = location.precision === "function" ? "" : location.code;
-  return codeLine({ ...location, code }, formatSourceLocation(location, context.t), context);
+  return codeLine({ ...location, code }, formatSourceLocation(location), context);
 }
 
 /** The condition around a location, and its caller. */
@@ -29,7 +24,7 @@ export function renderRelatedLines(
   { related = [] }: SourceLocation,
   context: DiagnosisViewContext,
 ): unknown {
-  return related.map((each) => codeLine(each, formatSupportingLine(each, context.t), context));
+  return related.map((each) => codeLine(each, formatSupportingLine(each), context));
 }
 
 function codeLine(
@@ -48,12 +43,12 @@ function codeLine(
 export function codeLink(
   { file, line }: Pick<SourceLocation, "file" | "line">,
   text: string,
-  { picture, t, send }: DiagnosisViewContext,
+  { picture, send }: DiagnosisViewContext,
 ): TemplateResult {
   if (!hostSupports(picture.source, "goToCode")) return html`${text}`;
   return html`<button
     class="link-button"
-    title=${t("Go to Code")}
+    title="Go to Code"
     @click=${() => send({ kind: "run", command: "goToCode", file, line })}
   >
     ${text}

@@ -1,6 +1,6 @@
 import { html, nothing, type TemplateResult } from "lit";
 import type { OwnNodesSummary } from "../../../../rules/index.ts";
-import { rowStatusText, unobservedStateNote, type Translate } from "../../../wording/index.ts";
+import { rowStatusText, unobservedStateNote } from "../../../wording/index.ts";
 import {
   hostSupports,
   type GuessedMessageKind,
@@ -13,35 +13,35 @@ import type { ViewContext } from "../../drawing/view/view.ts";
 export function ownNodesHeader(
   source: SourceInfo,
   { name, wire }: { readonly name: string; readonly wire: string },
-  t: Translate,
   context: ViewContext,
 ): TemplateResult {
   const { guesses = [], missing = [], summary, warnings = [] } = source;
   const tested =
     summary === undefined
-      ? renderUncheckedNotes([...missing, unobservedStateNote(t)], t)
+      ? renderUncheckedNotes([...missing, unobservedStateNote()])
       : html`<details class="head-fold missing" open>
-          <summary>${t("What works")}</summary>
-          ${renderOwnNodesSummary(summary, t)}
+          <summary>What works</summary>
+          ${renderOwnNodesSummary(summary)}
         </details>`;
-  return html`<section class="scenario" aria-label=${t("Your Own Nodes")}>
+  return html`<section class="scenario" aria-label="Your Own Nodes">
     <div class="scenario-words">
       <h2>${name}</h2>
-      <p class="muted">${t("Your own nodes")} · ${wire} · ${nodesFileLink(source, context)}</p>
-      ${guesses.length === 0 ? nothing : guessesPart(guesses, t)} ${tested}
-      ${warningsPart(warnings, t)}
+      <p class="muted">${"Your own nodes"} · ${wire} · ${nodesFileLink(source, context)}</p>
+      ${guesses.length === 0 ? nothing : guessesPart(guesses)} ${tested} ${warningsPart(warnings)}
     </div>
   </section>`;
 }
 
 const statusIcons = { yes: "pass", no: "error", notTested: "circle-large" };
 
-export function renderOwnNodesSummary(
-  { rows, result, notes, details }: OwnNodesSummary,
-  t: Translate,
-): TemplateResult {
+export function renderOwnNodesSummary({
+  rows,
+  result,
+  notes,
+  details,
+}: OwnNodesSummary): TemplateResult {
   const unchecked = html`<details class="summary-details">
-    <summary>${t("What was not checked")}</summary>
+    <summary>What was not checked</summary>
     ${summaryParagraphs(details)}
   </details>`;
   return html`<table class="summary-rows">
@@ -51,7 +51,7 @@ export function renderOwnNodesSummary(
             <th scope="row">${row.title}</th>
             <td class="summary-status">
               <i class=${`codicon codicon-${statusIcons[row.status]}`} aria-hidden="true"></i>
-              ${rowStatusText(row, t)}
+              ${rowStatusText(row)}
             </td>
             <td>${row.text}</td>
           </tr>`,
@@ -77,43 +77,36 @@ export function nodesFileLink(source: SourceInfo, { send }: ViewContext): Templa
   return html`<button class="link-button" @click=${open}>raft-nodes.jsonc</button>`;
 }
 
-function guessesPart(guesses: readonly GuessedMessageKind[], t: Translate): TemplateResult {
+function guessesPart(guesses: readonly GuessedMessageKind[]): TemplateResult {
   return html`<details class="head-fold guesses">
-    <summary>${t("How messages are read")}</summary>
-    ${renderGuessedMessageKinds(guesses, t)}
+    <summary>How messages are read</summary>
+    ${renderGuessedMessageKinds(guesses)}
   </details>`;
 }
 
-export function renderGuessedMessageKinds(
-  guesses: readonly GuessedMessageKind[],
-  t: Translate,
-): TemplateResult {
+export function renderGuessedMessageKinds(guesses: readonly GuessedMessageKind[]): TemplateResult {
   return html`<p class="muted">
-      ${t('Raft Lab guesses this from the fields. If a guess is wrong, correct it under "messages" in raft-nodes.jsonc.')}
+      ${'Raft Lab guesses this from the fields. If a guess is wrong, correct it under "messages" in raft-nodes.jsonc.'}
     </p>
     <dl>
       ${guesses.map(
         ({ name, kind, isCorrected }) =>
           html`<dt class="mono">${name}</dt>
             <dd>
-              <span class="muted">${t("is read as")}</span>
-              ${kind}
-              ${isCorrected ? html`<span class="muted">${t("as the file says")}</span>` : nothing}
+              <span class="muted">is read as</span>
+              ${kind} ${isCorrected ? html`<span class="muted">as the file says</span>` : nothing}
             </dd>`,
       )}
     </dl>`;
 }
 
 /** What could not be read or checked. Without it, "no findings" would sound like "no faults". */
-export function renderUncheckedNotes(
-  missing: readonly string[],
-  t: Translate,
-): TemplateResult | typeof nothing {
+export function renderUncheckedNotes(missing: readonly string[]): TemplateResult | typeof nothing {
   if (missing.length === 0) return nothing;
   // A bare number would read as a number of rules.
-  const count = missing.length === 1 ? t("1 note") : t("{0} notes", missing.length);
+  const count = missing.length === 1 ? "1 note" : `${missing.length} notes`;
   return html`<details class="head-fold missing">
-    <summary>${t("What is not checked ({0})", count)}</summary>
+    <summary>${`What is not checked (${count})`}</summary>
     <ul>
       ${missing.map((sentence) => html`<li>${sentence}</li>`)}
     </ul>
@@ -121,12 +114,11 @@ export function renderUncheckedNotes(
 }
 
 /** The first warning stays in sight, because later ones often follow from it. */
-function warningsPart(
-  [first, ...others]: readonly WarningPicture[],
-  t: Translate,
-): TemplateResult | typeof nothing {
+function warningsPart([first, ...others]: readonly WarningPicture[]):
+  | TemplateResult
+  | typeof nothing {
   if (first === undefined) return nothing;
-  const more = others.length === 1 ? t("1 more warning") : t("{0} more warnings", others.length);
+  const more = others.length === 1 ? "1 more warning" : `${others.length} more warnings`;
   return html`<div class="node-warning">
     <i class="codicon codicon-warning" aria-hidden="true"></i>
     <div>
@@ -136,7 +128,7 @@ function warningsPart(
           first.lastLines.length === 0
             ? nothing
             : html`<details class="head-fold">
-                <summary>${t("Its last lines")}</summary>
+                <summary>Its last lines</summary>
                 ${linesOf(first)}
               </details>`
         }

@@ -1,6 +1,6 @@
 import { html, nothing, type TemplateResult } from "lit";
 import { seedOf } from "../../../../trace/index.ts";
-import { timeText, type Translate } from "../../../wording/index.ts";
+import { timeText } from "../../../wording/index.ts";
 import type { Send } from "../../drawing/view/view.ts";
 import type { PanelPicture, RunPicture } from "../../protocol/protocol.ts";
 
@@ -17,11 +17,7 @@ export interface RunChip {
 }
 
 /** Undefined if there is nothing to mistake the run for: it is the only one, and no simulation in VS Code. */
-export function runChip(
-  { runs, source }: PanelPicture,
-  t: Translate,
-  send: Send,
-): RunChip | undefined {
+export function runChip({ runs, source }: PanelPicture, send: Send): RunChip | undefined {
   const shown = runs.find(({ isShown }) => isShown);
   const listed = runs.filter(({ isOfTour }) => isOfTour !== true);
   const seed = source.hasControl ? seedOf(source.about) : null;
@@ -31,50 +27,47 @@ export function runChip(
   if (shown?.isOfTour === true || (listed.length < 2 && !isBranch && isPlain)) return undefined;
   const close = () => send({ kind: "run", command: "closeSimulation" });
   const about = isBranch
-    ? [note(branchText(shown, runs, t)), changeItem(shown, t, send)]
+    ? [note(branchText(shown, runs)), changeItem(shown, send)]
     : seed === null
       ? []
       : [
           note(
-            t(
-              "It uses no files or ports. Seed {0} and the same actions always reproduce this run.",
-              seed,
-            ),
+            `It uses no files or ports. Seed ${seed} and the same actions always reproduce this run.`,
           ),
         ];
   const isSimulated = isBranch || seed !== null;
   const isEarlier = !isSimulated && source.wayBack !== undefined;
   return {
-    name: shown?.name ?? t("Simulation"),
+    name: shown?.name ?? "Simulation",
     icon: isBranch ? "git-branch" : isSimulated ? "beaker" : isEarlier ? "history" : "pulse",
     isMarked: isSimulated || isEarlier,
     isOwn: !isSimulated && !isEarlier && source.hasControl,
     groups: [
       about,
-      listed.length < 2 ? [] : listed.map((run) => runItem(run, t, send)),
-      isSimulated ? [item("close", t("Close Simulation"), close)] : [],
+      listed.length < 2 ? [] : listed.map((run) => runItem(run, send)),
+      isSimulated ? [item("close", "Close Simulation", close)] : [],
     ].filter((group) => group.length > 0),
   };
 }
 
-function branchText({ from }: RunPicture, runs: PanelPicture["runs"], t: Translate): string {
-  const origin = runs.find(({ id }) => id === from?.id)?.name ?? t("another run");
-  return t("Simulated: branched from {0} at {1}.", origin, timeText(from?.time ?? 0, 100));
+function branchText({ from }: RunPicture, runs: PanelPicture["runs"]): string {
+  const origin = runs.find(({ id }) => id === from?.id)?.name ?? "another run";
+  return `Simulated: branched from ${origin} at ${timeText(from?.time ?? 0, 100)}.`;
 }
 
 /** Leads to the first action. */
-function changeItem({ change }: RunPicture, t: Translate, send: Send): unknown {
+function changeItem({ change }: RunPicture, send: Send): unknown {
   if (change === null) return nothing;
   const time = timeText(change.time, 100);
   const text = change.isOfPlan
-    ? t("The plan's first move at {0}: {1}.", time, change.text)
-    : t("Your change at {0}: {1}.", time, change.text);
+    ? `The plan's first move at ${time}: ${change.text}.`
+    : `Your change at ${time}: ${change.text}.`;
   return item("history", text, () => send({ kind: "seek", seq: change.seq }), "branch-change");
 }
 
-function runItem({ id, name, isShown, from, change }: RunPicture, t: Translate, send: Send) {
-  const start = from === null ? "" : t("from {0}", timeText(from.time, 100));
-  const since = change === null ? start : t("{0} at {1}", change.text, timeText(change.time, 100));
+function runItem({ id, name, isShown, from, change }: RunPicture, send: Send) {
+  const start = from === null ? "" : `from ${timeText(from.time, 100)}`;
+  const since = change === null ? start : `${change.text} at ${timeText(change.time, 100)}`;
   return html`<button
     class="item run"
     role="menuitemradio"

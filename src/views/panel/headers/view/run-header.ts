@@ -1,6 +1,6 @@
 import { html, type TemplateResult } from "lit";
 import { unreachable } from "../../../../raft/index.ts";
-import { timeText, type Translate } from "../../../wording/index.ts";
+import { timeText } from "../../../wording/index.ts";
 import { seedOf, type RunOrigin } from "../../../../trace/index.ts";
 import {
   hostSupports,
@@ -23,28 +23,24 @@ import type { ViewContext } from "../../drawing/view/view.ts";
 export function savedRunHeader(
   source: SourceInfo,
   file: FilePicture,
-  t: Translate,
   context: ViewContext,
 ): TemplateResult {
   const { about: of, without, isObserved, missing = [], logSummary } = source;
   const { name } = file;
-  const about = describeSavedRun(of, file, t);
+  const about = describeSavedRun(of, file);
   const content = html`
-    ${about === "" ? null : html`<p class="muted">${about}${renderSeed(of, t)}</p>`}
-    ${rerunButton(source, t, context)} ${renderIgnoredRules(without, t)}
-    ${isObserved && logSummary === undefined ? unrecorded(t, of) : null}
-    ${logSummary && renderLogResult(logSummary.answer, source, t, context)}
-    ${renderUncheckedNotes(missing, t)} ${problemLine(file)} ${differenceLine(file, t)}
+    ${about === "" ? null : html`<p class="muted">${about}${renderSeed(of)}</p>`}
+    ${rerunButton(source, context)} ${renderIgnoredRules(without)}
+    ${isObserved && logSummary === undefined ? unrecorded(of) : null}
+    ${logSummary && renderLogResult(logSummary.answer, source, context)}
+    ${renderUncheckedNotes(missing)} ${problemLine(file)} ${differenceLine(file)}
   `;
-  return renderHeader({ label: t("Saved Run"), name, content, close: t("Close the Run") }, context);
+  return renderHeader({ label: "Saved Run", name, content, close: "Close the Run" }, context);
 }
 
-function differenceLine({ differsFrom }: FilePicture, t: Translate): TemplateResult | null {
+function differenceLine({ differsFrom }: FilePicture): TemplateResult | null {
   if (differsFrom === undefined) return null;
-  const text = t(
-    "From {0} on, the nodes of this version would act differently. Terms, votes, roles, logs, commit indexes and members are shown as recorded. Timers, nextIndex, matchIndex and forecasts are estimates, and steps are not explained.",
-    timeText(differsFrom),
-  );
+  const text = `From ${timeText(differsFrom)} on, the nodes of this version would act differently. Terms, votes, roles, logs, commit indexes and members are shown as recorded. Timers, nextIndex, matchIndex and forecasts are estimates, and steps are not explained.`;
   return html`<p class="muted">${text}</p>`;
 }
 
@@ -52,7 +48,6 @@ function differenceLine({ differsFrom }: FilePicture, t: Translate): TemplateRes
 function renderLogResult(
   lines: readonly string[],
   { logFiles = [] }: SourceInfo,
-  t: Translate,
   { send }: ViewContext,
 ): TemplateResult {
   // A button would not break with its line, and would leave the bracket behind it alone on the next one.
@@ -62,7 +57,7 @@ function renderLogResult(
     return html`<a
       role="link"
       tabindex="0"
-      title=${t("Open this line of the log")}
+      title="Open this line of the log"
       .textContent=${text}
       @click=${open}
       @keydown=${(event: KeyboardEvent) => {
@@ -71,7 +66,7 @@ function renderLogResult(
       }}
     ></a>`;
   };
-  return html`<div class="log-answer" role="group" tabindex="0" aria-label=${t("Summary")}>
+  return html`<div class="log-answer" role="group" tabindex="0" aria-label="Summary">
     ${lines.map((line) => {
       const end = line.indexOf(":") + 1;
       const parts = splitAtLogReferences(line.slice(end), logFiles).map(shown);
@@ -81,12 +76,8 @@ function renderLogResult(
 }
 
 /** What kind of run a file holds, and when it took place. Empty if the file says neither. */
-export function describeSavedRun(
-  of: RunOrigin | null,
-  { date }: FilePicture,
-  t: Translate,
-): string {
-  return [...(of ? [ofText(of, t)] : []), ...(date === null ? [] : [whenText(date)])].join(" · ");
+export function describeSavedRun(of: RunOrigin | null, { date }: FilePicture): string {
+  return [...(of ? [ofText(of)] : []), ...(date === null ? [] : [whenText(date)])].join(" · ");
 }
 
 export function problemLine(file: FilePicture | undefined): TemplateResult | null {
@@ -96,27 +87,25 @@ export function problemLine(file: FilePicture | undefined): TemplateResult | nul
   </p>`;
 }
 
-export function testTitle(test: string, group: string | undefined, t: Translate): string {
-  return group === undefined ? test : `${test} · ${t("Group {0}", group)}`;
+export function testTitle(test: string, group: string | undefined): string {
+  return group === undefined ? test : `${test} · Group ${group}`;
 }
 
 /** Shows the name and the result of the recorded test. */
 export function recordingHeader(
   source: SourceInfo,
   { outcome, complaint }: VerdictPicture,
-  t: Translate,
   context: ViewContext,
 ): TemplateResult {
   const { about, group, remarks = [] } = source;
   const name = about?.kind === "recording" ? about.test : "";
   const details = html`${complaint === undefined ? null : html`<p>${complaint}</p>`}
-  ${unrecorded(t, about)}`;
-  const content = html`<p class="muted">${outcomeText(outcome, t)}${renderSeed(about, t)}</p>
-    ${outcome === null ? null : rerunButton(source, t, context)} ${details}
-    ${remarks.map(remarkLine)}`;
-  const close = t("Close the Test");
-  const title = testTitle(name, group, t);
-  return renderHeader({ label: t("Recording"), name: title, content, close }, context);
+  ${unrecorded(about)}`;
+  const content = html`<p class="muted">${outcomeText(outcome)}${renderSeed(about)}</p>
+    ${outcome === null ? null : rerunButton(source, context)} ${details} ${remarks.map(remarkLine)}`;
+  const close = "Close the Test";
+  const title = testTitle(name, group);
+  return renderHeader({ label: "Recording", name: title, content, close }, context);
 }
 
 interface Header {
@@ -140,12 +129,12 @@ function renderHeader(
 }
 
 /** Says that a test ran in virtual time. One click selects the whole seed, so that it is easy to copy. */
-export function renderSeed(of: RunOrigin | null, t: Translate): TemplateResult | null {
+export function renderSeed(of: RunOrigin | null): TemplateResult | null {
   const seed = virtualSeedOf(of);
   if (seed === undefined) return null;
-  const why = t("The times are those of a virtual clock. The same seed reproduces the run.");
+  const why = "The times are those of a virtual clock. The same seed reproduces the run.";
   return html` ·
-    <span title=${why}>${t("virtual time, seed")} <span class="seed mono">${seed}</span></span>`;
+    <span title=${why}>${"virtual time, seed"} <span class="seed mono">${seed}</span></span>`;
 }
 
 function remarkLine(remark: string): TemplateResult {
@@ -154,67 +143,63 @@ function remarkLine(remark: string): TemplateResult {
   </p>`;
 }
 
-export function rerunButton(
-  source: SourceInfo,
-  t: Translate,
-  { send }: ViewContext,
-): TemplateResult | null {
+export function rerunButton(source: SourceInfo, { send }: ViewContext): TemplateResult | null {
   if (virtualSeedOf(source.about) === undefined || !hostSupports(source, "runSeedAgain"))
     return null;
   return html`<button
     class="link-button seed-again"
-    title=${t("Saves your files, and reproduces this run with your new prints")}
+    title="Saves your files, and reproduces this run with your new prints"
     @click=${() => send({ kind: "run", command: "runSeedAgain" })}
   >
-    <i class="codicon codicon-debug-restart" aria-hidden="true"></i>${t("Run This Seed Again")}
+    <i class="codicon codicon-debug-restart" aria-hidden="true"></i>${"Run This Seed Again"}
   </button>`;
 }
 
-function unrecorded(t: Translate, of: RunOrigin | null): TemplateResult | null {
-  const text = unrecordedText(of, t);
+function unrecorded(of: RunOrigin | null): TemplateResult | null {
+  const text = unrecordedText(of);
   return text === undefined ? null : html`<p class="muted">${text}</p>`;
 }
 
 /** Says which values are missing, so that nobody takes this for a mistake of the program. */
-export function unrecordedText(of: RunOrigin | null, t: Translate): string | undefined {
+export function unrecordedText(of: RunOrigin | null): string | undefined {
   // Only the timers are missing, and the header needs its room for the seed.
   if (virtualSeedOf(of) !== undefined) return undefined;
   return of?.kind === "logs"
-    ? t("The panel shows only what appears in the logs.")
-    : t("Timers and nextIndex are not shown: they were not recorded.");
+    ? "The panel shows only what appears in the logs."
+    : "Timers and nextIndex are not shown: they were not recorded.";
 }
 
-function outcomeText(outcome: VerdictPicture["outcome"], t: Translate): string {
+function outcomeText(outcome: VerdictPicture["outcome"]): string {
   switch (outcome) {
     case "passed":
-      return t("Recorded test · passed");
+      return "Recorded test · passed";
     case "failed":
-      return t("Recorded test · failed");
+      return "Recorded test · failed";
     case "unfinished":
-      return t("Recorded test · ended without a verdict");
+      return "Recorded test · ended without a verdict";
     case null:
-      return t("Recorded test · still running");
+      return "Recorded test · still running";
     default:
       return unreachable(outcome);
   }
 }
 
-function ofText(of: RunOrigin, t: Translate): string {
+function ofText(of: RunOrigin): string {
   switch (of.kind) {
     case "live":
-      return t("Cluster run");
+      return "Cluster run";
     case "simulation": {
       const seed = seedOf(of);
-      return seed === null ? t("Simulation") : t("Simulation, seed {0}", seed);
+      return seed === null ? "Simulation" : `Simulation, seed ${seed}`;
     }
     case "scenario":
-      return t("Lesson: {0}", of.name);
+      return `Lesson: ${of.name}`;
     case "recording":
-      return t("Recording of {0}", of.test);
+      return `Recording of ${of.test}`;
     case "logs":
-      return t("Read from logs");
+      return "Read from logs";
     case "ownNodes":
-      return t("Your own nodes: {0}", of.name);
+      return `Your own nodes: ${of.name}`;
     default:
       return unreachable(of);
   }

@@ -1,6 +1,6 @@
 import { html, type TemplateResult } from "lit";
 import { hostSupports, type LessonPicture, type PanelPicture } from "../../protocol/protocol.ts";
-import type { CitedSentence, Translate } from "../../../wording/index.ts";
+import type { CitedSentence } from "../../../wording/index.ts";
 import { paperSectionBadge } from "../../drawing/view/paper-section-badge.ts";
 import { closeButton } from "../../drawing/view/close-button.ts";
 import type { Send, ViewContext } from "../../drawing/view/view.ts";
@@ -9,52 +9,48 @@ import type { Send, ViewContext } from "../../drawing/view/view.ts";
 export function scenarioHeader(
   { source, beat, clock, findings }: PanelPicture,
   lesson: LessonPicture,
-  t: Translate,
   { send }: ViewContext,
 ): TemplateResult {
   const { about, without } = source;
   const { shows, total } = lesson;
-  const close = t("Close the Lesson");
+  const close = "Close the Lesson";
   // If a line has failed, the user is writing the scenario, and wants to correct it.
   const isOver = clock.seq === clock.count && findings.every(({ check }) => check !== "scenario");
   return html`<section
     class="scenario ${beat === null ? "" : "has-beats"}"
     .style=${beat?.chapters.length === 0 ? `--done: ${(100 * (beat.at + 1)) / beat.count}%` : ""}
-    aria-label=${t("Lesson")}
+    aria-label="Lesson"
   >
     <div class="scenario-words">
       <h2>${about?.kind === "scenario" ? about.name : null}</h2>
-      ${beat === null ? html`<p>${shows}</p>` : null} ${renderIgnoredRules(without, t)}
+      ${beat === null ? html`<p>${shows}</p>` : null} ${renderIgnoredRules(without)}
       ${
         total === null
           ? null
-          : html`<p class="muted">${t("Only some of its {0} events are kept.", total)}</p>`
+          : html`<p class="muted">${`Only some of its ${total} events are kept.`}</p>`
       }
-      ${isOver && hostSupports(source, "practise") ? practiseButton(t, send) : null}
+      ${isOver && hostSupports(source, "practise") ? practiseButton(send) : null}
     </div>
     ${closeButton(close, () => send({ kind: "run", command: "closeScenario" }))}
   </section>`;
 }
 
-function practiseButton(t: Translate, send: Send): TemplateResult {
+function practiseButton(send: Send): TemplateResult {
   return html`<button
     class="link-button scenario-practise"
     @click=${() => send({ kind: "run", command: "practise" })}
   >
-    ${t("Practise with Questions and Puzzles")}
+    ${"Practise with Questions and Puzzles"}
     <i class="codicon codicon-arrow-right" aria-hidden="true"></i>
   </button>`;
 }
 
 /** The rules of the paper that the nodes ignore. */
-export function renderIgnoredRules(
-  without: readonly CitedSentence[],
-  t: Translate,
-): readonly TemplateResult[] {
+export function renderIgnoredRules(without: readonly CitedSentence[]): readonly TemplateResult[] {
   return without.map(
     ({ text, section }) =>
       html`<p class="scenario-without">
-        <b>${t("Left out:")}</b> <span>${text}</span> ${paperSectionBadge(section)}
+        <b>Left out:</b> <span>${text}</span> ${paperSectionBadge(section)}
       </p>`,
   );
 }

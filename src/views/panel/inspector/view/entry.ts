@@ -17,25 +17,22 @@ export function renderEntryDetails(
   detail: EntryDetail | null,
   context: InspectorContext,
 ): TemplateResult {
-  const { t } = context;
   if (detail === null)
-    return hint(
-      t("Select a column in the logs to see why its entry is committed, or why it is not."),
-    );
+    return hint("Select a column in the logs to see why its entry is committed, or why it is not.");
   const { index, term, isCommitUnknown, copies, why } = detail;
   const shown = copies.find(({ entry }) => entry?.term === term);
   // A log shows only some of the copies and commits, so it cannot answer the question.
   const isLog = isLogPlayback(context.picture.source);
   const isDisputed = copies.some(({ entry }) => entry !== null && entry.term !== term);
-  const name = isDisputed ? t("{0} of term {1}", index, term) : index;
+  const name = isDisputed ? `${index} of term ${term}` : index;
   const question =
     shown?.isCommitted === true
-      ? t("Why is entry {0} committed?", name)
-      : t("Why is entry {0} not committed?", name);
+      ? `Why is entry ${name} committed?`
+      : `Why is entry ${name} not committed?`;
   // The first sentence says which nodes hold the entry. The second one says what follows, so it
   // stands out.
   const deciding = why.length > 1 ? 1 : 0;
-  return html`<h2>${isLog || isCommitUnknown ? t("Entry {0}", index) : question}</h2>
+  return html`<h2>${isLog || isCommitUnknown ? `Entry ${index}` : question}</h2>
     ${
       shown?.entry == null
         ? nothing
@@ -44,13 +41,13 @@ export function renderEntryDetails(
           </p>`
     }
     ${isLog ? nothing : renderReasons(why, deciding)} ${forecastBox("entry", context)}
-    <h3>${t("Copies")}</h3>
+    <h3>Copies</h3>
     <table class="grid">
       <thead>
         <tr>
-          <th scope="col">${t("node")}</th>
-          <th scope="col">${t("term")}</th>
-          <th scope="col">${t("status")}</th>
+          <th scope="col">node</th>
+          <th scope="col">term</th>
+          <th scope="col">status</th>
         </tr>
       </thead>
       <tbody>
@@ -71,32 +68,27 @@ export function renderEntryDetails(
 function statusOf(
   { entry, isUp, isSaved, isCommitted, isApplied }: EntryCopy,
   isCommitUnknown: boolean,
-  { picture, t }: InspectorContext,
+  { picture }: InspectorContext,
 ): unknown {
   const isLog = isLogPlayback(picture.source);
-  if (entry === null)
-    return html`<span class="muted">${isLog ? t("unknown") : t("missing")}</span>`;
+  if (entry === null) return html`<span class="muted">${isLog ? "unknown" : "missing"}</span>`;
   const isUnsaved = !isSaved && isPersistenceKnown(picture);
   return [
-    isCommitted
-      ? t("committed")
-      : isLog || isCommitUnknown
-        ? t("no commit seen")
-        : t("not committed"),
-    ...(isApplied ? [t("applied")] : []),
-    ...(isUp || isUnsaved || isLog || isOfOwnNodes(picture.source) ? [] : [t("on disk")]),
-    ...(isUnsaved ? [t("not durable")] : []),
+    isCommitted ? "committed" : isLog || isCommitUnknown ? "no commit seen" : "not committed",
+    ...(isApplied ? ["applied"] : []),
+    ...(isUp || isUnsaved || isLog || isOfOwnNodes(picture.source) ? [] : ["on disk"]),
+    ...(isUnsaved ? ["not durable"] : []),
   ].join(", ");
 }
 
 /** An entry before the known part of every log. */
 export function renderCompactedEntry(
   index: LogIndex,
-  { picture, t }: InspectorContext,
+  { picture }: InspectorContext,
 ): TemplateResult {
   const text = isOfOwnNodes(picture.source)
-    ? t("No message has shown it. It may be in a snapshot, or from an earlier run.")
-    : t("It is committed. A snapshot has replaced it, so its command is no longer known.");
-  return html`<h2>${t("Entry {0}", index)}</h2>
+    ? "No message has shown it. It may be in a snapshot, or from an earlier run."
+    : "It is committed. A snapshot has replaced it, so its command is no longer known.";
+  return html`<h2>${`Entry ${index}`}</h2>
     ${hint(text)}`;
 }

@@ -6,14 +6,14 @@ import { actionButtons, goToCodeAction, hint, type InspectorContext } from "./wi
 
 /** The findings of the checks, with buttons that lead to the moments that prove them. */
 export function renderFindings(chosen: number | null, context: InspectorContext): TemplateResult {
-  const { picture, t } = context;
+  const { picture } = context;
   if (picture.findings.length === 0 && picture.source.isObserved) {
-    return html`<h2>${t("No findings")}</h2>
-      ${hint(t("The recorded events break no rule of the paper. Raft Lab cannot check events that were not recorded."))}`;
+    return html`<h2>No findings</h2>
+      ${hint("The recorded events break no rule of the paper. Raft Lab cannot check events that were not recorded.")}`;
   }
   if (picture.findings.length === 0) {
-    return html`<h2>${t("No findings")}</h2>
-      ${hint(t("Every event is checked against the rules of Raft, those of Figure 3 first. None has been broken so far."))}`;
+    return html`<h2>No findings</h2>
+      ${hint("Every event is checked against the rules of Raft, those of Figure 3 first. None has been broken so far.")}`;
   }
   return html`<ul class="findings">
     ${picture.findings.map((finding) => findingItem(finding, finding.seq === chosen, context))}
@@ -25,7 +25,7 @@ function findingItem(
   isChosen: boolean,
   context: InspectorContext,
 ): TemplateResult {
-  const { t, send, select } = context;
+  const { send, select } = context;
   const { check, text, details, section, seq, because, isHint = false, method, location } = finding;
   // Only the handlers of a lab in Go can be looked up.
   const handler =
@@ -40,10 +40,10 @@ function findingItem(
       <i class=${`codicon codicon-${isHint ? "warning" : "error"}`} aria-hidden="true"></i>${text}
     </h2>
     <p class="lead">
-      ${isHint ? html`<b>${t("likely, not certain")}</b>` : nothing}
+      ${isHint ? html`<b>likely, not certain</b>` : nothing}
       <span class="mono">${check}</span> ${paperSectionBadge(section)}
     </p>
-    ${location === undefined ? nothing : html`<p>${formatSourceLocation(location, t)}</p>`}
+    ${location === undefined ? nothing : html`<p>${formatSourceLocation(location)}</p>`}
     ${details === "" ? nothing : html`<p>${details}</p>`}
     ${
       because.length === 0
@@ -65,9 +65,9 @@ function findingItem(
     }
     <div class="buttons">
       <button class="button small" @click=${go}>
-        <i class="codicon codicon-history" aria-hidden="true"></i>${t("Go to That Moment")}
+        <i class="codicon codicon-history" aria-hidden="true"></i>${"Go to That Moment"}
       </button>
-      ${code === undefined ? nothing : actionButtons([goToCodeAction(t)], code, context)}
+      ${code === undefined ? nothing : actionButtons([goToCodeAction()], code, context)}
     </div>
   </li>`;
 }

@@ -13,13 +13,12 @@ export function forecastBox(
   about: ForecastPicture["about"],
   context: InspectorContext,
 ): TemplateResult | typeof nothing {
-  const { picture, t } = context;
+  const { picture } = context;
   const { forecast } = picture;
   // Beside a diagnosis, a forecast would read like a second one.
   if (hasDiagnosis(picture.source)) return nothing;
   if (forecast.about !== about || forecast.lines.length === 0) return nothing;
-  const title =
-    about === "cluster" ? t("What happens next in the cluster") : t("What happens next");
+  const title = about === "cluster" ? "What happens next in the cluster" : "What happens next";
   return html`<section class="outlook" aria-label=${title}>
     <h3>${title}</h3>
     <ul>
@@ -38,15 +37,15 @@ function forecastLine(line: ForecastSentence, context: InspectorContext): Templa
  */
 function timeMark(
   { at }: ForecastSentence,
-  { picture, time, t, send }: InspectorContext,
+  { picture, time, send }: InspectorContext,
 ): TemplateResult | typeof nothing {
   if (at === null) return nothing;
-  const text = t("In {0}:", roundedMillis(Math.max(0, at - time)));
+  const text = `In ${roundedMillis(Math.max(0, at - time))}:`;
   const { position, end } = picture.clock;
   if (position === "live" || at > end) return html`<b class="mono">${text}</b>`;
   return html`<button
     class="link-button mono"
-    title=${t("Go to that moment")}
+    title="Go to that moment"
     @click=${() => send({ kind: "seekTime", time: at })}
   >
     ${text}

@@ -6,7 +6,6 @@ import { isCompacted } from "../../log-table/model.ts";
 import type { PanelModel } from "../../model.ts";
 import { isDebuggingLayout, type PanelPicture } from "../../protocol/protocol.ts";
 import { nodeNameLookup } from "../../cluster/node-status.ts";
-import { createTranslator } from "../../../wording/index.ts";
 import { html } from "../../drawing/view/html.ts";
 import { fitPane, showRest } from "./fit-pane.ts";
 import { renderLinkDetails } from "./link.ts";
@@ -95,14 +94,13 @@ export class InspectorView implements View {
       picture,
       time,
       nameOf: nodeNameLookup(picture),
-      t: createTranslator(model.strings),
     };
     if (this.isLow)
       return void render(
         [selection && renderSummary(selection, context, this.#showWhole)],
         this.element,
       );
-    const rest = template`<button class="link-button show-rest" @click=${() => showRest(this.element)}>${context.t("Show the rest")}</button>`;
+    const rest = template`<button class="link-button show-rest" @click=${() => showRest(this.element)}>${"Show the rest"}</button>`;
     render([this.#page(model, context), rest], this.element);
     fitPane(this.element);
     if (this.#tab === "rules") this.#showFollowed(picture);
@@ -138,19 +136,18 @@ export class InspectorView implements View {
   }
 
   #page(model: PanelModel, context: InspectorContext): TemplateResult {
-    const { t } = context;
     const tab = this.#tab;
     const close =
       model.selection === null || isDebuggingLayout(context.picture.source)
         ? nothing
-        : closeButton(t("Close"), () => this.#context.select(null));
+        : closeButton("Close", () => this.#context.select(null));
     if (!model.showsDetails) {
-      return template`${close}<div class="pane" role="group" tabindex="0" aria-label=${t("Inspector")}>
+      return template`${close}<div class="pane" role="group" tabindex="0" aria-label=${"Inspector"}>
         ${this.#pane(model, context)}
       </div>`;
     }
     return template`<div class="tabs">
-        <div class="tablist" role="tablist" aria-label=${t("Inspector")} @keydown=${(event: KeyboardEvent) => this.#key(event)}>
+        <div class="tablist" role="tablist" aria-label=${"Inspector"} @keydown=${(event: KeyboardEvent) => this.#key(event)}>
         ${inspectorTabs.map(
           (each) =>
             template`<button role="tab" id=${`tab-${each}`} class=${`tab${each === tab ? " is-chosen" : ""}`}
@@ -216,23 +213,23 @@ function tabText(
   selection: PanelModel["selection"],
   context: InspectorContext,
 ): string {
-  const { picture, nameOf, t } = context;
+  const { picture, nameOf } = context;
   switch (tab) {
     case "node": {
       // Beside the prints, the variables need the room of a heading.
       const node = isDebuggingLayout(picture.source)
         ? inspectedNode(picture, selection)
         : undefined;
-      return node === undefined ? t("Node") : nameOf(node.id);
+      return node === undefined ? "Node" : nameOf(node.id);
     }
     case "entry":
-      return t("Entry");
+      return "Entry";
     case "message":
-      return selection?.kind === "link" ? t("Link") : t("Message");
+      return selection?.kind === "link" ? "Link" : "Message";
     case "findings":
-      return t("Findings");
+      return "Findings";
     case "rules":
-      return t("Rules");
+      return "Rules";
     default:
       return unreachable(tab);
   }

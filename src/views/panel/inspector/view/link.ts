@@ -8,21 +8,21 @@ import { nodeLink, renderFields, type InspectorContext } from "./widgets.ts";
 
 /** A link between two nodes, and what happens to messages in each direction. */
 export function renderLinkDetails(ends: LinkEnds, context: InspectorContext): TemplateResult {
-  const { picture, nameOf, t } = context;
+  const { picture, nameOf } = context;
   const back = { from: ends.to, to: ends.from };
   const [from, to] = [nameOf(ends.from), nameOf(ends.to)];
-  return html`<h2>${t("Link")}</h2>
+  return html`<h2>Link</h2>
     <p class="lead">${nodeLink(ends.from, context)} – ${nodeLink(ends.to, context)}</p>
-    <h3>${t("Messages")}</h3>
+    <h3>Messages</h3>
     ${renderFields([
       {
         name: `${from} → ${to}`,
-        value: formatLinkConditions(linkConditionsOf(picture, ends), t),
+        value: formatLinkConditions(linkConditionsOf(picture, ends)),
         isCode: false,
       },
       {
         name: `${to} → ${from}`,
-        value: formatLinkConditions(linkConditionsOf(picture, back), t),
+        value: formatLinkConditions(linkConditionsOf(picture, back)),
         isCode: false,
       },
     ])}`;

@@ -20,33 +20,32 @@ export function renderMessageDetails(
   detail: MessageDetail | null,
   context: InspectorContext,
 ): TemplateResult {
-  const { t, picture } = context;
-  if (detail === null) return hint(t("Select a message on the ring to see its fields."));
+  const { picture } = context;
+  if (detail === null) return hint("Select a message on the ring to see its fields.");
   const { flight, fields, original, effects, whySent, reply } = detail;
   const own = isOfOwnNodes(picture.source) ? original : undefined;
-  const paperTitle =
-    own === undefined ? t("Fields, as named in Figure 2") : t("Read as {0}", flight.kind);
+  const paperTitle = own === undefined ? "Fields, as named in Figure 2" : `Read as ${flight.kind}`;
   return html`<h2>${own?.method ?? flight.kind} ${termChip(flight.term)}</h2>
     <p class="lead">
       ${nodeLink(flight.from, context)} → ${nodeLink(flight.to, context)} ·
       ${statusOf(detail, context)}
-      ${reply === undefined ? nothing : html`· <button class="link-button" @click=${() => context.select({ kind: "message", id: reply })}>${t("its reply")}</button>`}
+      ${reply === undefined ? nothing : html`· <button class="link-button" @click=${() => context.select({ kind: "message", id: reply })}>${"its reply"}</button>`}
     </p>
     ${
       whySent.length > 0
-        ? html`<h3>${t("Why {0} replied so", context.nameOf(flight.from))}</h3>
+        ? html`<h3>${`Why ${context.nameOf(flight.from)} replied so`}</h3>
             ${renderReasons(whySent)}`
         : nothing
     }
     ${effects.length > 0 ? receipt(detail, context) : nothing}
     ${original === undefined ? nothing : originalPart(original, flight.id, context)}
-    <h3>${original === undefined ? t("Fields") : paperTitle}</h3>
+    <h3>${original === undefined ? "Fields" : paperTitle}</h3>
     ${fieldList(fields)}
-    <h3>${t("Delivery")}</h3>
+    <h3>Delivery</h3>
     ${renderFields([
-      { name: t("sent"), value: momentTime(picture.source, flight.sent), isCode: false },
+      { name: "sent", value: momentTime(picture.source, flight.sent), isCode: false },
       {
-        name: flight.end === null ? t("arrives") : t("ended"),
+        name: flight.end === null ? "arrives" : "ended",
         value:
           flight.end !== null
             ? momentTime(picture.source, flight.end.time)
@@ -61,13 +60,13 @@ export function renderMessageDetails(
 /** Afterwards, the status leads back to the moment of the receipt. */
 function statusOf(
   { flight, receipt: at }: MessageDetail,
-  { picture, time, t, send }: InspectorContext,
+  { picture, time, send }: InspectorContext,
 ): unknown {
-  const text = formatMessageStatus(flight, time, t);
+  const text = formatMessageStatus(flight, time);
   if (at === undefined || at.seq === picture.clock.seq) return text;
   return html`<button
     class="link-button"
-    title=${t("Go to that moment")}
+    title="Go to that moment"
     @click=${() => send({ kind: "seek", seq: at.seq })}
   >
     ${text}
@@ -80,16 +79,14 @@ function originalPart(
   message: number,
   context: InspectorContext,
 ): TemplateResult {
-  const { t, picture } = context;
+  const { picture } = context;
   const debug = { command: "debugMoment", icon: "debug-alt", isEnabled: true } as const;
-  const debugging = canBeDebugged(picture.source)
-    ? [{ ...debug, text: t("Debug This Moment") }]
-    : [];
+  const debugging = canBeDebugged(picture.source) ? [{ ...debug, text: "Debug This Moment" }] : [];
   const head = isOfOwnNodes(picture.source)
-    ? html`<h3>${t("Fields")}</h3>`
-    : html`${actionButtons([goToCodeAction(t), ...debugging], { message }, context)}
+    ? html`<h3>Fields</h3>`
+    : html`${actionButtons([goToCodeAction(), ...debugging], { message }, context)}
         <h3 class="mono">${method}</h3>`;
-  return html`${head} ${fields.length === 0 ? hint(t("It has no fields.")) : fieldList(fields)}`;
+  return html`${head} ${fields.length === 0 ? hint("It has no fields.") : fieldList(fields)}`;
 }
 
 function fieldList(fields: MessageDetail["fields"]): TemplateResult {
@@ -101,9 +98,9 @@ function fieldList(fields: MessageDetail["fields"]): TemplateResult {
 /** What the receiver did with a message, and why. */
 function receipt(
   { flight, why, effects }: MessageDetail,
-  { t, nameOf }: InspectorContext,
+  { nameOf }: InspectorContext,
 ): TemplateResult {
-  return html`<h3>${t("What {0} did with it", nameOf(flight.to))}</h3>
+  return html`<h3>${`What ${nameOf(flight.to)} did with it`}</h3>
     ${why.length > 0 ? renderReasons(why) : nothing}
     ${renderFields(effects.map(([name, value]) => ({ name, value })))}`;
 }

@@ -37,47 +37,47 @@ export function renderNodeDetails(
   context: InspectorContext,
 ): TemplateResult {
   if (node.logged !== undefined) return loggedPart(node, node.logged, detail, context);
-  const { picture, nameOf, t } = context;
+  const { picture, nameOf } = context;
   const member = picture.members.find(({ id }) => id === node.id);
   const isUp = node.life === "running";
   return html`<h2>
-      ${nameOf(node.id)} <span class="lighter">${shownRoleText(node, picture, t)}</span>
+      ${nameOf(node.id)} <span class="lighter">${shownRoleText(node, picture)}</span>
       ${member?.address ? html`<span class="lighter">· ${member.address}</span>` : nothing}
     </h2>
     ${detail?.program === undefined ? html`<p class="node-summary">${summary(node, context)}</p>` : nothing}
-    ${isChosen || detail?.program !== undefined ? nothing : html`<p class="hint muted">${t("Select a node, a link, an entry or a message to see its details.")}</p>`}
+    ${isChosen || detail?.program !== undefined ? nothing : html`<p class="hint muted">${"Select a node, a link, an entry or a message to see its details."}</p>`}
     ${node.failure === null ? nothing : html`<p class="failure">${node.failure}</p>`}
     ${detail?.program === undefined ? nothing : renderProgramDetails(node, detail.program, context)}
     ${isChosen ? causesPart(detail, context) : nothing}
     ${isChosen && detail?.electability ? html`<p class="hint">${withCould(detail.electability, detail.could)}</p>` : nothing}
     ${forecastBox(isChosen ? "node" : "cluster", context)}
-    <h3>${isUp ? t("Persistent state") : t("Persistent state, on disk")}</h3>
+    <h3>${isUp ? "Persistent state" : "Persistent state, on disk"}</h3>
     ${renderFields([
       { name: "currentTerm", value: termChip(node.currentTerm) },
       {
         name: "votedFor",
-        value: node.votedFor === null ? none(t("nobody")) : nodeLink(node.votedFor, context),
+        value: node.votedFor === null ? none("nobody") : nodeLink(node.votedFor, context),
       },
       { name: "log[ ]", value: logText(node, context) },
     ])}
-    ${logTable(detail, context)} ${isUp ? volatilePart(node, detail, context) : lostPart(context)}`;
+    ${logTable(detail, context)} ${isUp ? volatilePart(node, detail, context) : lostPart()}`;
 }
 
 /** The node's state in one line, which is in sight however low the inspector is. */
-function summary(node: NodePicture, { nameOf, t }: InspectorContext): string {
+function summary(node: NodePicture, { nameOf }: InspectorContext): string {
   const { currentTerm, votedFor, lastLogIndex, commitIndex, life } = node;
   return [
-    t("term {0}", currentTerm),
-    ...(votedFor === null ? [] : [t("voted for {0}", nameOf(votedFor))]),
-    lastLogIndex === 0 ? t("no entries") : t("log up to {0}", lastLogIndex),
-    ...(life === "running" && commitIndex > 0 ? [t("commit index {0}", commitIndex)] : []),
+    `term ${currentTerm}`,
+    ...(votedFor === null ? [] : [`voted for ${nameOf(votedFor)}`]),
+    lastLogIndex === 0 ? "no entries" : `log up to ${lastLogIndex}`,
+    ...(life === "running" && commitIndex > 0 ? [`commit index ${commitIndex}`] : []),
   ].join(" · ");
 }
 
 /** Why the node has its role, and the ways back to what has last changed it. */
 function causesPart(
   detail: NodeDetail | null,
-  { t, send }: InspectorContext,
+  { send }: InspectorContext,
 ): TemplateResult | typeof nothing {
   const { whyRole = [], causes = [] } = detail ?? {};
   if (whyRole.length + causes.length === 0) return nothing;
@@ -91,7 +91,7 @@ function causesPart(
       ${text}
     </button>`,
   }));
-  return html`<h3>${t("Why it is so")}</h3>
+  return html`<h3>Why it is so</h3>
     ${whyRole.length > 0 ? renderReasons(whyRole) : nothing} ${renderFields(fields)}`;
 }
 
@@ -102,21 +102,21 @@ function loggedPart(
   detail: NodeDetail | null,
   context: InspectorContext,
 ): TemplateResult {
-  const { picture, nameOf, t } = context;
-  const values = loggedValues(node, logged, nameOf, t).map(([name, value]) => ({
+  const { picture, nameOf } = context;
+  const values = loggedValues(node, logged, nameOf).map(([name, value]) => ({
     name,
-    value: value ?? none(t("unknown")),
+    value: value ?? none("unknown"),
   }));
   const { leaderId } = node;
   const follows =
     leaderId === null || leaderId === node.id
       ? []
-      : [{ name: t("follows"), value: nodeLink(leaderId, context), isCode: false }];
+      : [{ name: "follows", value: nodeLink(leaderId, context), isCode: false }];
   return html`<h2>
-      ${nameOf(node.id)} <span class="lighter">${shownRoleText(node, picture, t)}</span>
+      ${nameOf(node.id)} <span class="lighter">${shownRoleText(node, picture)}</span>
     </h2>
-    ${logged.isHearsay ? hint(t("The log of this node is missing. It is known only from the logs of other nodes.")) : nothing}
-    <h3>${t("As last logged")}</h3>
+    ${logged.isHearsay ? hint("The log of this node is missing. It is known only from the logs of other nodes.") : nothing}
+    <h3>As last logged</h3>
     ${renderFields([...values, ...follows])} ${logTable(detail, context)}`;
 }
 
@@ -125,48 +125,47 @@ function volatilePart(
   detail: NodeDetail | null,
   context: InspectorContext,
 ): TemplateResult {
-  const { t } = context;
   // A recording has no state machine. It has nextIndex and matchIndex only if it ran in virtual time.
   const isOurs = !context.picture.source.isObserved;
   const isShifted = (detail?.program?.indexShift ?? 0) !== 0;
-  return html`<h3>${t("Volatile state")}</h3>
+  return html`<h3>Volatile state</h3>
     ${renderFields([
       { name: "commitIndex", value: node.commitIndex },
       { name: "lastApplied", value: node.lastApplied },
     ])}
     ${
       isOurs || node.peers !== null
-        ? html`<h3>${t("Volatile state on leaders")}</h3>
+        ? html`<h3>Volatile state on leaders</h3>
             ${peersTable(node, context)}
-            ${isShifted ? hint(t("This table counts entries from 1, as the paper does. Your own variables count them differently.")) : nothing}`
+            ${isShifted ? hint("This table counts entries from 1, as the paper does. Your own variables count them differently.") : nothing}`
         : nothing
     }
-    <h3>${t("More about this node")}</h3>
-    ${renderFields(besideFigure2(node, context))} ${isOurs ? stateTable(detail, context) : nothing}`;
+    <h3>More about this node</h3>
+    ${renderFields(besideFigure2(node, context))} ${isOurs ? stateTable(detail) : nothing}`;
 }
 
 /** A node that goes down loses what it keeps in memory. */
-function lostPart({ t }: InspectorContext): TemplateResult {
-  const lost = none(t("lost"));
-  return html`<h3>${t("Volatile state, lost")}</h3>
+function lostPart(): TemplateResult {
+  const lost = none("lost");
+  return html`<h3>Volatile state, lost</h3>
     ${renderFields([
-      { name: t("role"), value: lost, isCode: false },
+      { name: "role", value: lost, isCode: false },
       { name: "commitIndex", value: lost },
       { name: "lastApplied", value: lost },
     ])}
-    ${hint(t("These values were only in memory. After a restart both indexes are 0, until the node catches up with the leader."))}`;
+    ${hint("These values were only in memory. After a restart both indexes are 0, until the node catches up with the leader.")}`;
 }
 
 function logText(
   { lastLogIndex, savedIndex, submitted }: NodePicture,
-  { picture, t }: InspectorContext,
+  { picture }: InspectorContext,
 ): string {
-  if (lastLogIndex === 0) return t("no entries");
-  const entries = logLengthText(lastLogIndex, submitted?.held ?? null, t);
+  if (lastLogIndex === 0) return "no entries";
+  const entries = logLengthText(lastLogIndex, submitted?.held ?? null);
   if (!isPersistenceKnown(picture)) return entries;
   return savedIndex >= lastLogIndex
-    ? t("{0}, durable", entries)
-    : t("{0}, durable up to {1}", entries, savedIndex);
+    ? `${entries}, durable`
+    : `${entries}, durable up to ${savedIndex}`;
 }
 
 function logTable(
@@ -174,15 +173,15 @@ function logTable(
   context: InspectorContext,
 ): TemplateResult | typeof nothing {
   if (detail === null || detail.entries.length === 0) return nothing;
-  const { t, select } = context;
+  const { select } = context;
   const shown = detail.entries.slice(-shownEntries);
   const earlier = detail.earlier + detail.entries.length - shown.length;
   return html`<table class="grid">
     <thead>
       <tr>
-        <th scope="col">${t("index")}</th>
-        <th scope="col">${t("term")}</th>
-        <th scope="col">${t("command")}</th>
+        <th scope="col">index</th>
+        <th scope="col">term</th>
+        <th scope="col">command</th>
       </tr>
     </thead>
     <tbody>
@@ -190,7 +189,7 @@ function logTable(
         earlier === 0
           ? nothing
           : html`<tr>
-              <td colspan="3" class="muted">${t("{0} earlier", earlier)}</td>
+              <td colspan="3" class="muted">${`${earlier} earlier`}</td>
             </tr>`
       }
       ${shown.map(
@@ -213,25 +212,24 @@ function logTable(
 }
 
 function peersTable(node: NodePicture, context: InspectorContext): TemplateResult {
-  const { picture, t } = context;
+  const { picture } = context;
   const peers = peersOf(node, picture);
-  if (node.peers === null)
-    return html`<p class="hint muted">${t("This node is not the leader.")}</p>`;
+  if (node.peers === null) return html`<p class="hint muted">This node is not the leader.</p>`;
   return html`<table class="grid">
     <thead>
       <tr>
-        <th scope="col">${t("peer")}</th>
+        <th scope="col">peer</th>
         <th
           scope="col"
           class="mono"
-          title=${t("The next entry to send. It is a guess, which a rejection corrects. Unlike in Figure 2, it rises as soon as entries are sent (pipelining).")}
+          title="The next entry to send. It is a guess, which a rejection corrects. Unlike in Figure 2, it rises as soon as entries are sent (pipelining)."
         >
           nextIndex
         </th>
         <th
           scope="col"
           class="mono"
-          title=${t("The last entry that the peer has confirmed. Only this decides commits.")}
+          title="The last entry that the peer has confirmed. Only this decides commits."
         >
           matchIndex
         </th>
@@ -251,40 +249,34 @@ function peersTable(node: NodePicture, context: InspectorContext): TemplateResul
 }
 
 function besideFigure2(node: NodePicture, context: InspectorContext): readonly InspectorField[] {
-  const { picture, t, time } = context;
+  const { picture, time } = context;
   const isRunning = node.life === "running";
   const facts: InspectorField[] = [
-    { name: t("role"), value: shownRoleText(node, picture, t), isCode: false },
+    { name: "role", value: shownRoleText(node, picture), isCode: false },
   ];
   if (node.leaderId !== null && node.leaderId !== node.id) {
-    facts.push({ name: t("follows"), value: nodeLink(node.leaderId, context), isCode: false });
+    facts.push({ name: "follows", value: nodeLink(node.leaderId, context), isCode: false });
   }
   if (isRunning && node.electionDeadline !== null) {
     const left = roundedMillis(Math.max(0, node.electionDeadline - time));
-    facts.push({ name: t("election timeout in"), value: left, isCode: false });
+    facts.push({ name: "election timeout in", value: left, isCode: false });
   }
   if (isRunning && node.heartbeatDeadline !== null) {
     const left = roundedMillis(Math.max(0, node.heartbeatDeadline - time));
-    facts.push({ name: t("next heartbeats in"), value: left, isCode: false });
+    facts.push({ name: "next heartbeats in", value: left, isCode: false });
   }
   if (node.ballots !== null)
-    facts.push({ name: t("votes"), value: ballots(node, context), isCode: false });
+    facts.push({ name: "votes", value: ballots(node, context), isCode: false });
   return facts;
 }
 
-function ballots(node: NodePicture, { picture, nameOf, t }: InspectorContext): TemplateResult {
+function ballots(node: NodePicture, { picture, nameOf }: InspectorContext): TemplateResult {
   const [now, old] = voteTallies(node, picture);
   const count = !isMajorityKnown(picture)
-    ? t("{0} received", now.counted)
+    ? `${now.counted} received`
     : old === undefined
-      ? t("{0} of {1} needed", now.counted, now.needed)
-      : t(
-          "{0} of {1} required votes from the new members and {2} of {3} from the old",
-          now.counted,
-          now.needed,
-          old.counted,
-          old.needed,
-        );
+      ? `${now.counted} of ${now.needed} needed`
+      : `${now.counted} of ${now.needed} required votes from the new members and ${old.counted} of ${old.needed} from the old`;
   const asked = new Set([...now.nodes, ...(old?.nodes ?? [])]);
   const given = [...asked].map((id) => {
     const ballot = node.ballots?.[id] ?? "none";
@@ -294,20 +286,17 @@ function ballots(node: NodePicture, { picture, nameOf, t }: InspectorContext): T
   return html`${count}<br /><span class="mono">${given.join("  ")}</span>`;
 }
 
-function stateTable(
-  detail: NodeDetail | null,
-  { t }: InspectorContext,
-): TemplateResult | typeof nothing {
+function stateTable(detail: NodeDetail | null): TemplateResult | typeof nothing {
   if (detail === null) return nothing;
-  return html`<h3>${t("State machine")}</h3>
+  return html`<h3>State machine</h3>
     ${
       detail.state.length === 0
-        ? html`<p class="hint muted">${t("Nothing has been applied yet.")}</p>`
+        ? html`<p class="hint muted">Nothing has been applied yet.</p>`
         : html`<table class="grid">
             <thead>
               <tr>
-                <th scope="col">${t("name")}</th>
-                <th scope="col">${t("value")}</th>
+                <th scope="col">name</th>
+                <th scope="col">value</th>
               </tr>
             </thead>
             <tbody>

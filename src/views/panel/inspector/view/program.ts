@@ -33,7 +33,7 @@ export function renderProgramDetails(
       program.prints.length === 0
         ? nothing
         : html`<div class="program-prints">
-            <h3>${context.t("Last prints")}</h3>
+            <h3>Last prints</h3>
             <ul class="last-prints">
               ${program.prints.map((print) => printItem(print, context))}
             </ul>
@@ -61,20 +61,18 @@ function variablesPart(
   { variables, changed, past }: ProgramDetail,
   context: InspectorContext,
 ): TemplateResult {
-  const { t, send } = context;
+  const { send } = context;
   return html`<div class="program-head">
-      <h3>${node.life === "running" ? t("Your variables") : t("Before the crash")}</h3>
+      <h3>${node.life === "running" ? "Your variables" : "Before the crash"}</h3>
       ${
         changed === null
           ? nothing
           : html`<button
               class="link-button"
-              title=${t("Go to the last change")}
+              title="Go to the last change"
               @click=${() => send({ kind: "seek", seq: changed.seq })}
             >
-              <span class="last-change-words"
-                >${t("last change at {0}", timeText(changed.time))}</span
-              >
+              <span class="last-change-words">${`last change at ${timeText(changed.time)}`}</span>
               <span class="last-change-time"
                 ><i class="codicon codicon-history" aria-hidden="true"></i
                 >${timeText(changed.time)}</span
@@ -95,7 +93,7 @@ function variableItem(
   past: VariableHistoryPage | null,
   context: InspectorContext,
 ): TemplateResult {
-  const { t, send, select } = context;
+  const { send, select } = context;
   const choose = () => {
     send({ kind: "chooseVariable", name: past === null ? name : null });
     // Otherwise the inspector would show the leader of the moment to which the user travels.
@@ -105,7 +103,7 @@ function variableItem(
     <button
       class=${`variable mono${before === null ? "" : " is-changed"}`}
       aria-expanded=${String(past !== null)}
-      title=${t("Show when {0} changed", name)}
+      title=${`Show when ${name} changed`}
       @click=${choose}
     >
       <i
@@ -115,7 +113,7 @@ function variableItem(
       <span class="variable-name">${name}</span>
       <span class="variable-values">
         <span>${valueText(value, before)}</span>
-        ${before === null ? nothing : html`<span class="variable-before">${t("was {0}", before)}</span>`}
+        ${before === null ? nothing : html`<span class="variable-before">${`was ${before}`}</span>`}
       </span>
     </button>
     ${past === null ? nothing : pastPart(past, context)}
@@ -134,7 +132,7 @@ function pastPart(
   { name, changes, earlier, later }: VariableHistoryPage,
   context: InspectorContext,
 ): TemplateResult {
-  const { picture, t, send } = context;
+  const { picture, send } = context;
   const { seq: shown } = picture.clock;
   const now = changes.findLast(({ seq }) => seq <= shown);
   // A button without further changes stays, because it may have the focus.
@@ -146,16 +144,16 @@ function pastPart(
     >
       ${text}
     </button>`;
-  return html`<div class="changes" role="group" aria-label=${t("Changes of {0}", name)}>
+  return html`<div class="changes" role="group" aria-label=${`Changes of ${name}`}>
     ${
       earlier === null && later === null
         ? nothing
         : html`<div class="changes-more">
-            ${more(earlier, earlier ? t("{0} earlier", earlier.count) : t("none earlier"))}
-            ${more(later, later ? t("{0} later", later.count) : t("none later"))}
+            ${more(earlier, earlier ? `${earlier.count} earlier` : "none earlier")}
+            ${more(later, later ? `${later.count} later` : "none later")}
           </div>`
     }
-    ${changes.length === 0 ? html`<p class="muted">${t("Its last change is no longer kept.")}</p>` : nothing}
+    ${changes.length === 0 ? html`<p class="muted">${"Its last change is no longer kept."}</p>` : nothing}
     ${changes.map((change) => changeRow(change, change === now, context))}
   </div>`;
 }
@@ -165,7 +163,7 @@ function changeRow(
   isNow: boolean,
   context: InspectorContext,
 ): TemplateResult {
-  const { picture, t, send } = context;
+  const { picture, send } = context;
   return html`<div class="change-row">
     <button
       class=${`change mono${seq > picture.clock.seq ? " is-future" : ""}`}
@@ -173,29 +171,29 @@ function changeRow(
       @click=${() => send({ kind: "seek", seq })}
     >
       <span class="change-time">${bareTimeText(time)}</span>
-      <span>${value === null ? t("no value") : valueText(value, before)}</span>
+      <span>${value === null ? "no value" : valueText(value, before)}</span>
     </button>
     <div class="change-lines">
-      ${lines.map((location) => lineLink(location, "change-line", t("Go to the line that made this change"), context))}
+      ${lines.map((location) => lineLink(location, "change-line", "Go to the line that made this change", context))}
     </div>
-    ${canBeDebugged(picture.source) ? guard([seq], () => debugButton(seq, t, send)) : nothing}
+    ${canBeDebugged(picture.source) ? guard([seq], () => debugButton(seq, send)) : nothing}
   </div>`;
 }
 
 function printItem(print: PrintLine, context: InspectorContext): TemplateResult {
-  const { t, send } = context;
+  const { send } = context;
   const { seq, time, text, file, isLeftOver } = print;
   return html`<li>
     <div class="last-print-head">
       <button
         class="link-button mono"
-        title=${t("Go to that moment")}
+        title="Go to that moment"
         @click=${() => send({ kind: "seek", seq })}
       >
         ${timeText(time)}
       </button>
-      <span class="grow muted">${isLeftOver ? printedAfterCrashText(t) : nothing}</span>
-      ${file === "" ? nothing : lineLink(print, "", t("Go to Code"), context)}
+      <span class="grow muted">${isLeftOver ? printedAfterCrashText() : nothing}</span>
+      ${file === "" ? nothing : lineLink(print, "", "Go to Code", context)}
     </div>
     <p class="mono">${text}</p>
   </li>`;

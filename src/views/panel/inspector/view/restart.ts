@@ -5,15 +5,14 @@ import { hint, renderFields, renderReasons, type InspectorContext } from "./widg
 export function renderRestartDetails({
   picture: { detail },
   nameOf,
-  t,
 }: InspectorContext): TemplateResult {
-  if (detail?.kind !== "restart") return hint(t("This restart is not before the moment shown."));
+  if (detail?.kind !== "restart") return hint("This restart is not before the moment shown.");
   const part = (title: string, fields: typeof detail.kept) =>
     fields.length === 0
       ? nothing
       : html`<h3>${title}</h3>
           ${renderFields(fields.map(([name, value]) => ({ name, value })))}`;
-  return html`<h2>${t("{0} restarts", nameOf(detail.node))}</h2>
-    ${renderReasons(detail.why)} ${part(t("Kept on disk"), detail.kept)}
-    ${part(t("Lost in the crash"), detail.lost)}`;
+  return html`<h2>${`${nameOf(detail.node)} restarts`}</h2>
+    ${renderReasons(detail.why)} ${part("Kept on disk", detail.kept)}
+    ${part("Lost in the crash", detail.lost)}`;
 }

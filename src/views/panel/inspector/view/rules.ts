@@ -5,31 +5,26 @@ import { forecastBox } from "./forecast.ts";
 
 /** The rules of Figure 2. The rules that were followed at this moment stand out. */
 export function renderFigure2Rules(context: InspectorContext): TemplateResult {
-  const { t } = context;
   const isKnown = !context.picture.source.isObserved;
-  return html`<h2>${t("The rules of Figure 2")}</h2>
+  return html`<h2>The rules of Figure 2</h2>
     ${
       isKnown
         ? hint(
-            t(
-              "The highlighted rules apply at this moment. Click a rule to go to the next time it applies.",
-            ),
+            "The highlighted rules apply at this moment. Click a rule to go to the next time it applies.",
           )
         : hint(
-            t(
-              "For a recorded program, Raft Lab cannot tell which of these rules apply at this moment.",
-            ),
+            "For a recorded program, Raft Lab cannot tell which of these rules apply at this moment.",
           )
     }
     ${forecastBox("cluster", context)}
-    ${ruleGroups(t).map(
+    ${ruleGroups().map(
       ({ title, rules }) =>
         html`<h3>${title}</h3>
           <ul class="rules" aria-label=${title}>
             ${rules.map((rule) => (isKnown ? ruleRow(rule, context) : plainRow(rule)))}
           </ul>`,
     )}
-    ${hint(t("Section numbers are those of the paper's extended version."))}`;
+    ${hint("Section numbers are those of the paper's extended version.")}`;
 }
 
 function plainRow({ text, section }: FormattedRule): TemplateResult {
@@ -43,14 +38,14 @@ function ruleRow(
   { rule, text, section }: FormattedRule,
   context: InspectorContext,
 ): TemplateResult {
-  const { picture, t, send } = context;
+  const { picture, send } = context;
   const { followed, counts } = picture.rules;
   const isFollowed = followed.includes(rule);
   const count = counts[rule] ?? 0;
   const title =
     count === 0
-      ? t("Not used in this run yet")
-      : t("Uses in this run: {0}. Click to go to the next one", count);
+      ? "Not used in this run yet"
+      : `Uses in this run: ${count}. Click to go to the next one`;
   return html`<li>
     <button
       class=${`rule${isFollowed ? " is-followed" : ""}`}

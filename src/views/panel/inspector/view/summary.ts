@@ -20,9 +20,7 @@ export function renderSummary(
   showWhole: () => void,
 ): TemplateResult {
   const [name, text, second = "", could] = linesOf(selection, context);
-  const why = html`<button class="link-button summary-why" @click=${showWhole}>
-    ${context.t("Why?")}
-  </button>`;
+  const why = html`<button class="link-button summary-why" @click=${showWhole}>Why?</button>`;
   return html`<div class="short-card">
     <div class="summary" title=${[name, text, second].join(" ").trim()}>
       <p>${name === "" ? nothing : html`<b>${name}</b> `}${withCould(text, could)}</p>
@@ -46,75 +44,75 @@ function hasReasons(
 type Lines = readonly [name: string, text: string, second?: string, could?: Could | undefined];
 
 function linesOf(selection: Selection, context: InspectorContext): Lines {
-  const { picture, nameOf, time, t } = context;
+  const { picture, nameOf, time } = context;
   const { detail } = picture;
   switch (selection.kind) {
     case "node": {
       const node = picture.nodes.find(({ id }) => id === selection.node);
-      return node === undefined ? ["", t("This node is no member now.")] : nodeLines(node, context);
+      return node === undefined ? ["", "This node is no member now."] : nodeLines(node, context);
     }
     case "entry": {
-      const name = t("Entry {0}:", selection.index);
-      if (detail?.kind !== "entry") return [name, t("no log shows it now.")];
+      const name = `Entry ${selection.index}:`;
+      if (detail?.kind !== "entry") return [name, "no log shows it now."];
       // The first sentence says which nodes hold the entry, as the logs do. The second one says what follows.
       const [first, second = first] = isLogPlayback(picture.source) ? [] : detail.why;
-      return [name, second?.text ?? t("term {0}", detail.term), "", second?.could];
+      return [name, second?.text ?? `term ${detail.term}`, "", second?.could];
     }
     case "message": {
-      if (detail?.kind !== "message") return ["", t("This message is not sent yet.")];
+      if (detail?.kind !== "message") return ["", "This message is not sent yet."];
       const { flight, whySent, why } = detail;
       const reason = [...whySent, ...why].findLast(({ isAside }) => !isAside)?.text;
       if (reason !== undefined) return ["", reason];
       const way = `${nameOf(flight.from)} → ${nameOf(flight.to)}`;
-      return [flight.kind, way, `${flight.label} · ${formatMessageStatus(flight, time, t)}`];
+      return [flight.kind, way, `${flight.label} · ${formatMessageStatus(flight, time)}`];
     }
     case "restart":
       return [
         "",
         (detail?.kind === "restart" && detail.why[0]?.text) ||
-          t("This restart is not before the moment shown."),
+          "This restart is not before the moment shown.",
       ];
     case "link":
-      return ["", withFullStop(linkLabel(picture, selection, nameOf, t))];
+      return ["", withFullStop(linkLabel(picture, selection, nameOf))];
     case "finding":
       return ["", picture.findings.find(({ seq }) => seq === selection.seq)?.text ?? ""];
     case "rules":
-      return [t("Rules of Figure 2"), ""];
+      return ["Rules of Figure 2", ""];
     default:
       return unreachable(selection);
   }
 }
 
-function nodeLines(node: NodePicture, { picture, nameOf, t }: InspectorContext): Lines {
+function nodeLines(node: NodePicture, { picture, nameOf }: InspectorContext): Lines {
   // We know only a part of another program's state.
-  if (picture.source.isObserved) return ["", withFullStop(nodeLabel(node, picture, t))];
+  if (picture.source.isObserved) return ["", withFullStop(nodeLabel(node, picture))];
   const { id, life, role, votedFor, commitIndex, lastLogIndex, failure } = node;
   if (failure !== null) return [nameOf(id), failure];
   const { detail } = picture;
   const isLeading = life === "running" && role === "leader" && !isStaleLeader(node, picture);
   const { isElectable, could } = detail?.kind === "node" && detail.node === id ? detail : {};
-  const electable = t("it could be elected");
+  const electable = "it could be elected";
   const link = could && { ...could, text: electable };
   const chances =
     node.unsavedTerm !== undefined
-      ? t("It crashed while saving term {0}.", node.unsavedTerm)
+      ? `It crashed while saving term ${node.unsavedTerm}.`
       : isElectable === undefined || isLeading
         ? ""
         : isElectable
-          ? t("With this log, {0}.", electable)
-          : t("With this log, it cannot be elected.");
+          ? `With this log, ${electable}.`
+          : "With this log, it cannot be elected.";
   if (life !== "running") {
     const disk =
       lastLogIndex === 0
-        ? t("has no entries on disk.")
-        : t("keeps its log up to index {0} on disk.", lastLogIndex);
+        ? "has no entries on disk."
+        : `keeps its log up to index ${lastLogIndex} on disk.`;
     return [nameOf(id), disk, chances, link];
   }
   const vote =
     votedFor === null
-      ? t("has not voted.")
+      ? "has not voted."
       : votedFor === id
-        ? t("voted for itself.")
-        : t("voted for {0}.", nameOf(votedFor));
-  return [nameOf(id), `${vote} ${t("Commit index {0}.", commitIndex)}`, chances, link];
+        ? "voted for itself."
+        : `voted for ${nameOf(votedFor)}.`;
+  return [nameOf(id), `${vote} Commit index ${commitIndex}.`, chances, link];
 }

@@ -3,7 +3,7 @@ import { termColourStyle } from "../../../frame/view/index.ts";
 import { filterAvailableButtons } from "../../cluster/available-commands.ts";
 import type { PanelAction } from "../../cluster/panel-action.ts";
 import type { CommandTarget, Could, PanelPicture } from "../../protocol/protocol.ts";
-import type { CitedSentence, Translate } from "../../../wording/index.ts";
+import type { CitedSentence } from "../../../wording/index.ts";
 import type { ViewContext } from "../../drawing/view/view.ts";
 import { paperSectionBadge } from "../../drawing/view/paper-section-badge.ts";
 import { withCould } from "../../drawing/view/could.ts";
@@ -13,7 +13,6 @@ export interface InspectorContext extends ViewContext {
   readonly picture: PanelPicture;
   readonly time: number;
   readonly nameOf: (id: string) => string;
-  readonly t: Translate;
 }
 
 /**
@@ -86,8 +85,8 @@ export function actionButtons(
 }
 
 /** The action that opens a method of the student's program. */
-export function goToCodeAction(t: Translate): PanelAction {
-  return { command: "goToCode", icon: "go-to-file", text: t("Go to Code"), isEnabled: true };
+export function goToCodeAction(): PanelAction {
+  return { command: "goToCode", icon: "go-to-file", text: "Go to Code", isEnabled: true };
 }
 
 /** The name of a node, as a button that selects the node. */

@@ -12,7 +12,7 @@ import { gridMargin, type LogTableContext } from "./context.ts";
 import { notesWidth, tailWidth } from "./row.ts";
 
 type Choice = LogTableColumns & Pick<LogTableContext, "hasValues">;
-type ChoiceOptions = Pick<LogTableContext, "left" | "right" | "room" | "lesson" | "t"> &
+type ChoiceOptions = Pick<LogTableContext, "left" | "right" | "room" | "lesson"> &
   Pick<ColumnOptions, "first">;
 
 /** The values of the state machines are left out if fewer columns fit beside them. A cut value is worth less room. */
@@ -25,16 +25,11 @@ const rowNoteWidth = 60;
 /** A magnified table gets smaller as its logs grow, down to the size of every other table. */
 export function scaleThatFits(
   model: LogTableModel,
-  {
-    left,
-    width,
-    room,
-    t,
-  }: Pick<LogTableContext, "left" | "room" | "t"> & { readonly width: number },
+  { left, width, room }: Pick<LogTableContext, "left" | "room"> & { readonly width: number },
 ): number {
   const { maxScale = 1 } = room;
   if (maxScale === 1 || model.columns.length < model.last) return 1;
-  const tail = tailWidth(model, width, "longest", t) + gridMargin;
+  const tail = tailWidth(model, width, "longest") + gridMargin;
   // In steps, so that the table does not tremble whenever a value changes.
   const fitting = Math.floor((10 * width) / (left + fullWidth(model, textWidth) + tail)) / 10;
   return Math.max(1, Math.min(maxScale, fitting));
@@ -49,7 +44,7 @@ export function chooseColumns(model: LogTableModel, options: ChoiceOptions): Cho
 }
 
 function columnsAndValues(model: LogTableModel, options: ChoiceOptions, isDense: boolean): Choice {
-  const { left, right, first, room, lesson, t } = options;
+  const { left, right, first, room, lesson } = options;
   const forNotes =
     lesson?.hasCommitIndexes === true || lesson?.hasSnapshots === true ? lessonNoteWidth : 0;
   const isFull = room.isLesson === true || room.isPaper === true;
@@ -69,12 +64,12 @@ function columnsAndValues(model: LogTableModel, options: ChoiceOptions, isDense:
       layOutColumns(model, {
         ...given,
         right: given.right - forNotes,
-        termText: (term) => t("term {0}", term),
+        termText: (term) => `term ${term}`,
       });
     return inWords?.widths.length === model.last ? inWords : layOutColumns(model, given);
   };
   const tailOf = (form: "longest" | "shortest" | "cut") =>
-    tailWidth(model, right + gridMargin, form, t);
+    tailWidth(model, right + gridMargin, form);
   let columns = columnsBefore(tailOf("longest"));
   // No-ops are spelt out unless that takes room from an entry. A narrow table does so only until its first entry,
   // because their shrinking would soon move the entry that the user watches.
@@ -91,7 +86,7 @@ function columnsAndValues(model: LogTableModel, options: ChoiceOptions, isDense:
     columns = columnsBefore(tailOf("shortest"));
   if (columns.widths.length < Math.min(model.columns.length, wantedColumns))
     columns = columnsBefore(tailOf("cut"));
-  const isValueCut = tailOf("cut") < tailWidth(model, Infinity, "shortest", t);
+  const isValueCut = tailOf("cut") < tailWidth(model, Infinity, "shortest");
   const minColumns = minColumnsBesideValues[isValueCut ? "cut" : "whole"];
   const isCramped = !model.isLogged && columns.widths.length < Math.min(model.last, minColumns);
   if (isCramped) columns = columnsBefore(notesWidth(model, room), true);

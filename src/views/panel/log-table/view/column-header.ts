@@ -1,6 +1,5 @@
 import type { LogTableColumn } from "../model.ts";
 import { formatNumberAndCommand } from "../labels.ts";
-import type { Translate } from "../../../wording/index.ts";
 import { move, setAttributes, setText, svg } from "../../drawing/view/svg.ts";
 import type { LogTableContext } from "./context.ts";
 
@@ -44,28 +43,24 @@ export class ColumnHeader {
   }
 }
 
-function headLabel(column: LogTableColumn, { model, t }: LogTableContext): string {
+function headLabel(column: LogTableColumn, { model }: LogTableContext): string {
   const { index, term, copies, command, isCommitted } = column;
-  const status = statusOf(column, t);
-  if (term === null && isCommitted) return t("index {0}: before the known part of the logs", index);
-  if (term === null) return t("index {0}: not in the most up-to-date log", index);
-  return t(
-    "index {0}, term {1}. Copies: {2} of {3}, {4}",
-    index,
-    formatNumberAndCommand(term, command),
-    copies,
-    model.count,
-    status,
-  );
+  const status = statusOf(column);
+  if (term === null && isCommitted) return `index ${index}: before the known part of the logs`;
+  if (term === null) return `index ${index}: not in the most up-to-date log`;
+  return `index ${index}, term ${formatNumberAndCommand(term, command)}. Copies: ${copies} of ${model.count}, ${status}`;
 }
 
-function statusOf(
-  { isCommitted, isCommitUnknown, isWaiting, isBroken, isDisputed }: LogTableColumn,
-  t: Translate,
-): string {
-  if (isBroken) return t("a committed entry was lost");
-  if (isDisputed) return t("logs differ");
-  if (isCommitted) return t("committed");
-  if (isCommitUnknown) return t("no commit seen");
-  return isWaiting ? t("not committed: it is from an earlier term (§5.4.2)") : t("not committed");
+function statusOf({
+  isCommitted,
+  isCommitUnknown,
+  isWaiting,
+  isBroken,
+  isDisputed,
+}: LogTableColumn): string {
+  if (isBroken) return "a committed entry was lost";
+  if (isDisputed) return "logs differ";
+  if (isCommitted) return "committed";
+  if (isCommitUnknown) return "no commit seen";
+  return isWaiting ? "not committed: it is from an earlier term (§5.4.2)" : "not committed";
 }

@@ -1,4 +1,3 @@
-import type { Translate } from "../../../wording/index.ts";
 import type { LessonParts } from "../../lesson-parts.ts";
 import type { NodeEntry, PanelPicture, Selection } from "../../protocol/protocol.ts";
 import type { LogTableColumns } from "../columns.ts";
@@ -19,7 +18,6 @@ export interface LogTableContext extends LogTableColumns {
   /** The values of the state machines stand after the columns. */
   readonly hasValues: boolean;
   readonly lesson: LessonParts | undefined;
-  readonly t: Translate;
 }
 
 /** The empty room at both sides of the table. */

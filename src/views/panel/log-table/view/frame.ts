@@ -7,7 +7,6 @@ import {
   type PanelPicture,
   type SourceInfo,
 } from "../../protocol/protocol.ts";
-import type { Translate } from "../../../wording/index.ts";
 import { fonts } from "../../drawing/fonts.ts";
 import { firstThatFits, textWidth } from "../../drawing/view/text-size.ts";
 import { ElementPool, setAttributes, setText, setVisible, svg } from "../../drawing/view/svg.ts";
@@ -35,14 +34,14 @@ export class LogTableFrame {
   }
 
   draw(context: LogTableContext): void {
-    const { model, shape, left, right, lefts, hasValues, picture, t } = context;
+    const { model, shape, left, right, lefts, hasValues, picture } = context;
     const indexLine = shape.top - 4;
     const bottom = shape.top + model.rows.length * shape.row;
-    const earlier = [`‹ ${t("{0} earlier", model.first - 1)}`, `‹ ${t("index")}`];
+    const earlier = [`‹ ${model.first - 1} earlier`, `‹ index`];
     const [texts, end] =
       model.last === 0
-        ? [emptyTexts(picture.source, t), right]
-        : [[...(model.first === 1 ? [] : earlier), t("index")], left];
+        ? [emptyTexts(picture.source), right]
+        : [[...(model.first === 1 ? [] : earlier), "index"], left];
     write(
       this.#index,
       firstThatFits(texts, end - gridMargin, fonts.caption) ?? "",
@@ -52,14 +51,14 @@ export class LogTableFrame {
     // The caption may reach over the last column, up to its index.
     const lastIndexEnd =
       ((lefts.at(-1) ?? 0) + (lefts.at(-2) ?? 0)) / 2 + 7 * String(model.last).length;
-    const captions = hasValues ? [t("state machine"), t("state")] : [];
+    const captions = hasValues ? ["state machine", "state"] : [];
     write(
       this.#values,
       firstThatFits(captions, right - lastIndexEnd, fonts.caption) ?? "",
       right,
       indexLine,
     );
-    const brackets = shape.hasBrackets ? commitBrackets(model, t) : [];
+    const brackets = shape.hasBrackets ? commitBrackets(model) : [];
     this.#commits.draw(brackets.entries(), (mark, each) => mark.draw(each, bottom, context));
     this.#drawSelection(context, bottom);
     const cursor = context.cursor && boxOf(context.cursor, context);
@@ -135,11 +134,11 @@ class BracketMark {
 }
 
 /** What stands above empty logs, longest form first. */
-function emptyTexts(source: SourceInfo, t: Translate): readonly string[] {
+function emptyTexts(source: SourceInfo): readonly string[] {
   if (isLogPlayback(source))
-    return [t("Each value is the last one logged up to this moment."), t("As last logged")];
-  const empty = t("The logs are empty.");
+    return ["Each value is the last one logged up to this moment.", "As last logged"];
+  const empty = "The logs are empty.";
   return isWatchOnly(source)
     ? [empty]
-    : [t("The logs are empty. Submitted entries appear here."), empty];
+    : ["The logs are empty. Submitted entries appear here.", empty];
 }

@@ -8,7 +8,7 @@ export class LogTableLegend {
   readonly element = html("div", "log-table-legend");
   #drawn = "";
 
-  draw({ model: { leader, rows }, shape, t }: LogTableContext): void {
+  draw({ model: { leader, rows }, shape }: LogTableContext): void {
     const term = leader?.currentTerm ?? 0;
     const has = {
       match: rows.some(({ matchIndex }) => matchIndex !== null),
@@ -23,7 +23,7 @@ export class LogTableLegend {
     const items = [
       has.match && item("match", "matchIndex", dot(3.2)),
       has.next && item("next", "nextIndex", "M5 2l4 7h-8z"),
-      has.unsaved && item("cell-unsaved", t("not durable"), dot(3)),
+      has.unsaved && item("cell-unsaved", "not durable", dot(3)),
     ];
     this.element.replaceChildren(...items.filter((each) => each !== false));
   }

@@ -6,7 +6,6 @@ import type { PanelModel } from "../../model.ts";
 import { blameCertaintyOf } from "../../cluster/shown-diagnosis.ts";
 import { isHanging, nodeNameLookup } from "../../cluster/node-status.ts";
 import type { PanelPicture } from "../../protocol/protocol.ts";
-import { createTranslator } from "../../../wording/index.ts";
 import { html } from "../../drawing/view/html.ts";
 import { ElementPool, move, setAttributes, svg } from "../../drawing/view/svg.ts";
 import type { ViewContext, View } from "../../drawing/view/view.ts";
@@ -98,21 +97,20 @@ export class LogTableView implements View {
   }
 
   #contextOf(
-    { selection, cursor, showsDetails, strings }: PanelModel,
+    { selection, cursor, showsDetails }: PanelModel,
     picture: PanelPicture,
   ): LogTableContext {
-    const t = createTranslator(strings);
     const room = { ...this.#room, showsDetails };
     const model = logTableModel(picture, selection?.kind === "node" ? selection.node : null);
-    const left = labelsEnd({ model, picture, room, t });
-    const scale = scaleThatFits(model, { left, width: this.#width, room, t });
+    const left = labelsEnd({ model, picture, room });
+    const scale = scaleThatFits(model, { left, width: this.#width, room });
     const right = this.#width / scale - gridMargin;
     // A picture file shows the first columns of the window if the user has scrolled back.
     const isScrolledPaper =
       room.isPaper === true && model.first + model.columns.length <= model.last;
     const first = isScrolledPaper ? model.first : this.#scroll.first;
     const lesson = lessonParts({ picture, showsDetails });
-    const columns = chooseColumns(model, { left, right, first, room, lesson, t });
+    const columns = chooseColumns(model, { left, right, first, room, lesson });
     const designed = logTableDimensions(room);
     // The rows keep their places while the cells get smaller.
     const stretch = (room.maxScale ?? 1) / scale;
@@ -122,19 +120,7 @@ export class LogTableView implements View {
       row: designed.row * stretch,
       cell: designed.cell * stretch,
     };
-    return {
-      ...columns,
-      picture,
-      selection,
-      cursor,
-      room,
-      shape,
-      scale,
-      left,
-      right,
-      lesson,
-      t,
-    };
+    return { ...columns, picture, selection, cursor, room, shape, scale, left, right, lesson };
   }
 
   #drawAll(): void {
@@ -142,14 +128,14 @@ export class LogTableView implements View {
     const before = this.#context;
     const context = this.#contextOf(this.#panel, this.#panel.picture);
     this.#context = context;
-    const { model, shape, scale, selection, t } = context;
+    const { model, shape, scale, selection } = context;
     const height = gridHeight(shape, model.rows.length);
     // With CSS `zoom` in place of the view box, WebKit would move the rows and cells twice as far.
     setAttributes(this.#svg, {
       viewBox: `0 0 ${this.#width / scale} ${height}`,
       width: this.#width,
       height: height * scale,
-      "aria-label": t("Logs"),
+      "aria-label": "Logs",
     });
     this.#heads.draw(model.columns.entries(), (head, column) => head.draw(column, context));
     const rows = model.rows.map((row, at) => [row.key, { row, at }] as const);
@@ -184,18 +170,18 @@ export class LogTableView implements View {
   #makeReadable(): void {
     this.#isWaiting = false;
     if (this.#context === null) return;
-    const { model, picture, t } = this.#context;
+    const { model, picture } = this.#context;
     this.#nameCells(this.#context);
-    this.#table.draw({ model, picture, nameOf: nodeNameLookup(picture), t });
+    this.#table.draw({ model, picture, nameOf: nodeNameLookup(picture) });
   }
 
-  #nameCells({ model, picture, t }: LogTableContext): void {
+  #nameCells({ model, picture }: LogTableContext): void {
     const nameOf = nodeNameLookup(picture);
     for (const row of model.rows) {
       const name = row.nodes.map(({ id }) => nameOf(id)).join(", ");
       const mark = this.#rows.get(row.key);
       for (const at of row.cells.keys()) {
-        mark?.cells.get(at)?.label(cellLabel(model, row, at, { name, t }));
+        mark?.cells.get(at)?.label(cellLabel(model, row, at, { name }));
       }
     }
   }

@@ -18,7 +18,7 @@ import { setAttributes, setText, setVisible, svg } from "../../drawing/view/svg.
 import { cutToFit, textWidth } from "../../drawing/view/text-size.ts";
 import { gridMargin, type LogTableContext } from "./context.ts";
 
-type LabelContext = Pick<LogTableContext, "model" | "picture" | "room" | "t">;
+type LabelContext = Pick<LogTableContext, "model" | "picture" | "room">;
 
 const [signWidth, crownWidth] = [19, 9];
 const gap = 6;
@@ -119,9 +119,9 @@ function isOnRing({ room, picture }: LabelContext): boolean {
 }
 
 /** A long name is cut down to the part that differs, unless there are no entries beside it. */
-function rowName({ node, nodes }: LogTableRow, { model, picture, t }: LabelContext): string {
+function rowName({ node, nodes }: LogTableRow, { model, picture }: LabelContext): string {
   if (nodes.length > 1) {
-    return node.life === "running" ? t("{0} followers", nodes.length) : t("{0} down", nodes.length);
+    return node.life === "running" ? `${nodes.length} followers` : `${nodes.length} down`;
   }
   const name = nodeNameLookup(picture)(node.id);
   if (model.last === 0 || textWidth(name, fonts.boldLabel) <= maxNameWidth) return name;
@@ -130,32 +130,22 @@ function rowName({ node, nodes }: LogTableRow, { model, picture, t }: LabelConte
 }
 
 function statusText({ node, nodes }: LogTableRow, context: LabelContext): string {
-  const { model, picture, room, t } = context;
+  const { model, picture, room } = context;
   if (isOnRing(context) || nodes.some(({ currentTerm }) => currentTerm !== node.currentTerm))
     return "";
   if (room.isNarrow && model.last > 0) return shortTermOf(node);
-  const term = isTermKnown(node) ? t("term {0}", node.currentTerm) : shortTermOf(node);
+  const term = isTermKnown(node) ? `term ${node.currentTerm}` : shortTermOf(node);
   // A report may be made from files, which do not give the roles.
   if (room.isPaper === true && !model.isLogged) return term;
   // The name of a group has the role, and the note after the entries says that a node is down.
   if (nodes.length > 1 || (node.life !== "running" && !model.isLogged)) return term;
   // The number of votes would push all columns aside in each election.
   const isCandidate = node.role === "candidate" && !model.isLogged;
-  return `${isCandidate ? t("candidate") : shownRoleText(node, picture, t)}, ${term}`;
+  return `${isCandidate ? "candidate" : shownRoleText(node, picture)}, ${term}`;
 }
 
-function labelTitle(
-  { node, nodes, commitIndex }: LogTableRow,
-  { picture, t }: LabelContext,
-): string {
-  if (nodes.length === 1) return nodeLabel(node, picture, t);
+function labelTitle({ node, nodes, commitIndex }: LogTableRow, { picture }: LabelContext): string {
+  if (nodes.length === 1) return nodeLabel(node, picture);
   const nameOf = nodeNameLookup(picture);
-  return t(
-    "{0}, {1}, term {2}, log up to {3}, committed up to {4}",
-    nodes.map(({ id }) => nameOf(id)).join(", "),
-    shownRoleText(node, picture, t),
-    node.currentTerm,
-    node.lastLogIndex,
-    commitIndex,
-  );
+  return `${nodes.map(({ id }) => nameOf(id)).join(", ")}, ${shownRoleText(node, picture)}, term ${node.currentTerm}, log up to ${node.lastLogIndex}, committed up to ${commitIndex}`;
 }

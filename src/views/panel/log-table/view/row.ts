@@ -3,7 +3,6 @@ import type { LogTableCell, LogTableModel, LogTableRow } from "../model.ts";
 import type { LogTableSpace } from "../dimensions.ts";
 import { rowNotes, stateMachineValueTexts } from "../labels.ts";
 import { noOpCommand } from "../../protocol/protocol.ts";
-import type { Translate } from "../../../wording/index.ts";
 import { fonts } from "../../drawing/fonts.ts";
 import { ElementPool, move, setAttributes, setText, svg } from "../../drawing/view/svg.ts";
 import { termColour } from "../../../frame/view/index.ts";
@@ -149,32 +148,29 @@ export class LogRowView {
 /** The note about what a lesson speaks of, longest form first. It takes the place of the row's own note. */
 function lessonNotes(
   { node, commitIndex }: LogTableRow,
-  { lesson, t }: LogTableContext,
+  { lesson }: LogTableContext,
 ): readonly string[] | undefined {
   if (lesson === undefined || node.life !== "running") return undefined;
-  if (lesson.hasCommitIndexes)
-    return [t("commit index {0}", commitIndex), t("commit {0}", commitIndex)];
-  return lesson.hasSnapshots ? snapshotNotes(node, t) : undefined;
+  if (lesson.hasCommitIndexes) return [`commit index ${commitIndex}`, `commit ${commitIndex}`];
+  return lesson.hasSnapshots ? snapshotNotes(node) : undefined;
 }
 
 /** Until its log changes again, a row says what the node has deleted. Longest form first. */
 function deletionNotes(
   { node, nodes, cells }: LogTableRow,
-  { picture, t }: LogTableContext,
+  { picture }: LogTableContext,
 ): readonly string[] | undefined {
   const { deleted } = node;
   if (deleted === undefined || nodes.length > 1 || picture.beat !== null) return undefined;
   const { command, index, term } = deleted;
   // A client may have sent the same command again, and that entry may be committed.
-  const name = picture.logTable.commands.includes(command)
-    ? t("{0} (term {1})", command, term)
-    : command;
+  const name = picture.logTable.commands.includes(command) ? `${command} (term ${term})` : command;
   // Without its index, the note would seem to be about the column in which it stands.
   const isInColumn = cells.at(-1)?.kind === "missing";
   const named = isInColumn
-    ? [t("{0} deleted at {1}", name, index), t("{0} was at {1}", name, index)]
-    : [t("{0} deleted", name)];
-  return [...named, t("entry deleted")];
+    ? [`${name} deleted at ${index}`, `${name} was at ${index}`]
+    : [`${name} deleted`];
+  return [...named, "entry deleted"];
 }
 
 /** A lesson and a picture on paper show only what they are about. */
@@ -187,46 +183,43 @@ function minorNotes(
   { node, commitIndex, cells }: LogTableRow,
   context: LogTableContext,
 ): readonly string[] {
-  const { model, shape, t } = context;
+  const { model, shape } = context;
   const isWaiting = cells.findLast(({ kind }) => kind !== "missing")?.kind === "uncommitted";
   const isKnown = model.columns.at(-1)?.isCommitUnknown !== true && !model.isLogged;
   if (isWaiting && isKnown && !shape.hasBrackets && node.id === model.leader?.id)
-    return waitingNotes(model, t);
+    return waitingNotes(model);
   const isUnaware =
     node.life === "running" && commitIndex < Math.min(model.commitIndex, node.lastLogIndex);
   return isUnaware && showsOwnCommit(context)
-    ? [t("commit index {0}", commitIndex), t("commit {0}", commitIndex)]
-    : (snapshotNotes(node, t) ?? []);
+    ? [`commit index ${commitIndex}`, `commit ${commitIndex}`]
+    : (snapshotNotes(node) ?? []);
 }
 
 /** Counts the copies of the leader's oldest command that is not committed, or else of its no-op. */
-function waitingNotes({ columns, count }: LogTableModel, t: Translate): readonly string[] {
+function waitingNotes({ columns, count }: LogTableModel): readonly string[] {
   const open = columns.filter(({ isCommitted, term }) => !isCommitted && term !== null);
   const column = open.find(({ command }) => command !== noOpCommand) ?? open[0];
-  if (column === undefined) return [t("uncommitted")];
-  const copies = t("on {0} of {1}", column.copies, count);
-  return open.length === 1 ? [copies] : [`${column.command} ${copies}`, t("uncommitted")];
+  if (column === undefined) return ["uncommitted"];
+  const copies = `on ${column.copies} of ${count}`;
+  return open.length === 1 ? [copies] : [`${column.command} ${copies}`, "uncommitted"];
 }
 
-function snapshotNotes(
-  node: LogTableRow["node"],
-  t: LogTableContext["t"],
-): readonly string[] | undefined {
+function snapshotNotes(node: LogTableRow["node"]): readonly string[] | undefined {
   if (node.replacedUpTo === undefined) return undefined;
-  return [t("snapshot up to {0}", node.replacedUpTo), t("snapshot")];
+  return [`snapshot up to ${node.replacedUpTo}`, "snapshot"];
 }
 
 /** The note follows the last entry, and the values get the `room` that it leaves. `texts` are their forms. */
 function tailOf(row: LogTableRow, context: LogTableContext) {
-  const { lefts, right, hasValues, t } = context;
+  const { lefts, right, hasValues } = context;
   const held = row.cells.findLastIndex(({ kind }) => kind !== "missing") + 1;
   const x = (lefts[held] ?? 0) + 6;
-  const texts = row.values === null || !hasValues ? [] : stateMachineValueTexts(row.values, t);
+  const texts = row.values === null || !hasValues ? [] : stateMachineValueTexts(row.values);
   const deletion = deletionNotes(row, context);
   const notes =
     lessonNotes(row, context) ??
     deletion ??
-    rowNotes(row, t, { namesDown: context.room.hasRing !== true });
+    rowNotes(row, { namesDown: context.room.hasRing !== true });
   const isDoomed = row.cells.some((cell) => cell.isDoomed) || deletion !== undefined;
   const besideValues = right - x - gap - textWidth(texts.at(-1) ?? "", fonts.monoLabel);
   const note =
@@ -261,11 +254,10 @@ export function tailWidth(
   { rows, isLogged }: LogTableModel,
   width: number,
   form: "longest" | "shortest" | "cut",
-  t: Translate,
 ): number {
   const widths = rows.map((row) => {
-    if (isLogged) return textWidth(rowNotes(row, t).at(-1) ?? "", fonts.caption);
-    const texts = row.values === null ? [] : stateMachineValueTexts(row.values, t);
+    if (isLogged) return textWidth(rowNotes(row).at(-1) ?? "", fonts.caption);
+    const texts = row.values === null ? [] : stateMachineValueTexts(row.values);
     const values = texts.at(form === "longest" ? 0 : -1) ?? "";
     const newest = textWidth(texts.at(-1) ?? "", fonts.monoLabel);
     const limit = Math.min(form === "cut" ? cutValuesWidth : Infinity, width * maxValuesShare);

@@ -46,7 +46,7 @@ export class LogTableScroll {
 
   draw(context: LogTableContext): void {
     this.#context = context;
-    const { model, left, scale, t } = context;
+    const { model, left, scale } = context;
     const fit = model.columns.length;
     const hasReachedEnd = model.first + fit > model.last && model.first <= (this.#first ?? 0);
     if (hasReachedEnd) this.#first = null;
@@ -60,7 +60,7 @@ export class LogTableScroll {
     this.#jump.disabled = this.#first === null;
     if (this.#jump.childElementCount > 0) return;
     this.#jump.append(codicon("chevron-right"));
-    this.#jump.title = t("Jump to the end of the logs");
+    this.#jump.title = "Jump to the end of the logs";
     this.#jump.setAttribute("aria-label", this.#jump.title);
   }
 

@@ -1,5 +1,4 @@
 import { unreachable } from "../../../../raft/index.ts";
-import type { Translate } from "../../../wording/index.ts";
 import { nodeNameLookup } from "../../cluster/node-status.ts";
 import { fonts } from "../../drawing/fonts.ts";
 import { checkMarkPath } from "../../drawing/view/shapes.ts";
@@ -24,14 +23,13 @@ export function badgeFigure(
   badge: NodeBadge,
   maxWidth: number,
   picture: PanelPicture,
-  t: Translate,
 ): BadgeFigure {
   switch (badge.kind) {
     case "votes":
       return voteBoxes(badge.granted, badge.needed);
     case "vote":
       return pill(
-        cutToFit(t("for {0}", nodeNameLookup(picture)(badge.candidate)), maxWidth, fonts.caption),
+        cutToFit(`for ${nodeNameLookup(picture)(badge.candidate)}`, maxWidth, fonts.caption),
       );
     case "entry": {
       const { status, knowsCommit } = badge;

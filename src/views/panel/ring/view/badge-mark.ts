@@ -1,4 +1,3 @@
-import type { Translate } from "../../../wording/index.ts";
 import { move, svg } from "../../drawing/view/svg.ts";
 import type { PanelPicture } from "../../protocol/protocol.ts";
 import type { NodeBadge } from "../node-badge.ts";
@@ -18,13 +17,12 @@ export class BadgeMark {
     maxWidth: number,
     top: number,
     picture: PanelPicture,
-    t: Translate,
   ): boolean {
     const key = JSON.stringify([badge, maxWidth, top]);
     const newest = badge && picture.logTable.newest;
     if (key === this.#drawn.key && newest === this.#drawn.newest) return false;
     this.#drawn = { key, newest };
-    const figure = badge && badgeFigure(badge, maxWidth, picture, t);
+    const figure = badge && badgeFigure(badge, maxWidth, picture);
     this.#box = figure && {
       left: -figure.width / 2,
       top,

@@ -1,4 +1,3 @@
-import type { Translate } from "../../../wording/index.ts";
 import { flightCaption, isLostFlight } from "../message-position.ts";
 import type { FlightPicture } from "../../protocol/protocol.ts";
 import { findFreeLabelPosition, type Box } from "../ring-layout.ts";
@@ -68,11 +67,8 @@ export function detailedCaption(flight: FlightPicture, isStill: boolean, isNamed
 }
 
 /** What a lesson says of a message besides its name: the term on which the sentence below may depend. */
-export function lessonCaption(
-  { kind, term, entries, success }: FlightPicture,
-  t: Translate,
-): string {
+export function lessonCaption({ kind, term, entries, success }: FlightPicture): string {
   if (entries > 0 || success === true) return "";
-  if (success === false) return t("refused, term {0}", term);
-  return kind === "AppendEntries" ? t("heartbeat, term {0}", term) : t("term {0}", term);
+  if (success === false) return `refused, term ${term}`;
+  return kind === "AppendEntries" ? `heartbeat, term ${term}` : `term ${term}`;
 }

@@ -1,4 +1,3 @@
-import type { Translate } from "../../../wording/index.ts";
 import { linkConditionsOf, type LinkEnds } from "../../cluster/link-status.ts";
 import { isMotionReduced } from "../../drawing/view/motion.ts";
 import { ElementPool, svg } from "../../drawing/view/svg.ts";
@@ -38,7 +37,6 @@ export interface FlightScene {
   /** Those of the texts that hang below the nodes, where the messages pass. */
   readonly badges: readonly Box[];
   readonly showsDetails: boolean;
-  readonly t: Translate;
 }
 
 type Route = Pick<FlightLook, "lane" | "cutAt">;
@@ -62,7 +60,7 @@ export class FlightLayer {
     scene: FlightScene,
     time: number,
   ): ReadonlyMap<FlightPicture, Box> {
-    const { layout, badges, t } = scene;
+    const { layout, badges } = scene;
     const { cutLinks, clock } = picture;
     if (layout !== this.#routed?.layout || cutLinks !== this.#routed.cutLinks) {
       this.#routes = new Map();
@@ -80,7 +78,7 @@ export class FlightLayer {
     const nameOf = this.#nameLookup(flights, picture, scene, time);
     const isStill = isStepped || !clock.runs;
     const taken = [...scene.texts, ...nodeBoxes(layout, 0)];
-    const shared = { isStepped, hasTip: !clock.runs, badges, t, picture, fadeMillis };
+    const shared = { isStepped, hasTip: !clock.runs, badges, picture, fadeMillis };
     // Names that are shown get their room first, and dots last. Of two new names, one that can arrive comes first.
     const rankOf = (flight: FlightPicture) =>
       nameOf(flight) === "" ? 2 : !isStill && this.isNamed(flight) ? 0 : 1;
@@ -135,17 +133,17 @@ export class FlightLayer {
     scene: FlightScene,
     time: number,
   ): (flight: FlightPicture) => string {
-    const { layout, t } = scene;
+    const { layout } = scene;
     const seen = new Set<string>();
     const names = new Map<FlightPicture, string>();
     for (const flight of layout.kind === "full" ? flights : []) {
       const before = picture.clock.runs ? (this.#marks.get(flight.id)?.name ?? "") : "";
-      const name = messageName(flight, picture, t) || before;
+      const name = messageName(flight, picture) || before;
       const key = `${flight.from} ${flight.to} ${flight.entry === undefined ? name : "entry"}`;
       if (name === "" || seen.has(key) || messagePosition(flight, time)?.isLost !== false) continue;
       // If it cannot arrive, only the user's entry and a request for a vote are worth a name.
       const isWorthName =
-        flight.kind === "RequestVote" || (flight.entry !== undefined && name !== t("no-op"));
+        flight.kind === "RequestVote" || (flight.entry !== undefined && name !== "no-op");
       if (!isWorthName && this.#cannotArrive(flight, picture, scene)) continue;
       seen.add(key);
       names.set(flight, name);

@@ -3,7 +3,6 @@ import { isLostFlight, messagePosition, steppedProgress } from "../message-posit
 import { nodeNameLookup } from "../../cluster/node-status.ts";
 import type { FlightPicture, PanelPicture } from "../../protocol/protocol.ts";
 import { overlapsAny, pointOnLane, type Box, type LinkLane } from "../ring-layout.ts";
-import type { Translate } from "../../../wording/index.ts";
 import { flightShape, messageRadius } from "../../drawing/view/message-shape.ts";
 import { move, setAttributes, setVisible, svg } from "../../drawing/view/svg.ts";
 import { termColour } from "../../../frame/view/index.ts";
@@ -26,7 +25,6 @@ export interface FlightLook {
   readonly picture: Pick<PanelPicture, "members">;
   /** How long a lost message stays visible. */
   readonly fadeMillis: Millis;
-  readonly t: Translate;
 }
 
 /** How far the arrowhead, or the bar of a lost message, stands ahead of its edge, in pixels. */
@@ -114,17 +112,10 @@ export class FlightMark {
   #render(flight: FlightPicture, look: FlightLook): void {
     this.#renderedFlight = flight;
     this.#look = look;
-    const { name, isStepped, isSelected, lane, picture, t } = look;
+    const { name, isStepped, isSelected, lane, picture } = look;
     this.#drawBody(flight, look);
     const nameOf = nodeNameLookup(picture);
-    const label = t(
-      "{0} from {1} to {2}, term {3}: {4}",
-      flight.kind,
-      nameOf(flight.from),
-      nameOf(flight.to),
-      flight.term,
-      name === "" ? flight.label : `${flight.label}, ${name}`,
-    );
+    const label = `${flight.kind} from ${nameOf(flight.from)} to ${nameOf(flight.to)}, term ${flight.term}: ${name === "" ? flight.label : `${flight.label}, ${name}`}`;
     setAttributes(this.element, {
       class: `flight${name === "" ? " is-minor" : ""}${flight.success === null ? "" : " is-reply"}${isSelected ? " is-selected" : ""}`,
       "data-flight": flight.id,
@@ -180,7 +171,6 @@ function isSameLook(look: FlightLook, other: FlightLook | null): boolean {
     look.name === other.name &&
     look.hasTip === other.hasTip &&
     look.isStepped === other.isStepped &&
-    look.isSelected === other.isSelected &&
-    look.t === other.t
+    look.isSelected === other.isSelected
   );
 }

@@ -1,5 +1,4 @@
 import { html as template, render } from "lit";
-import { createTranslator } from "../../../wording/index.ts";
 import {
   canBePartitioned,
   groupLabel,
@@ -41,21 +40,20 @@ export class GroupView implements View {
     this.#model = model;
     const group = this.#group();
     const count = model.picture?.members.length ?? 0;
-    const t = createTranslator(model.strings);
     for (const node of this.#stage.querySelectorAll("[data-node]")) {
       node.toggleAttribute("data-chosen", group.includes(node.getAttribute("data-node") ?? ""));
     }
     const hadFocus = this.element.contains(document.activeElement);
     const isNew = this.element.hidden && group.length > 0;
     this.element.hidden = group.length === 0;
-    this.element.setAttribute("aria-label", t("Selected nodes"));
+    this.element.setAttribute("aria-label", "Selected nodes");
     const isWhole = group.length === count;
     const names = model.picture === null ? [] : group.map(nodeNameLookup(model.picture));
     render(
       template`<b role="status" title=${names.join(", ")}>${groupLabel(names)}</b>
-        <button class="tool is-button is-primary" data-command="partition" title=${`${t("Cut them off from the others")} (Enter)`}
-          ?disabled=${isWhole} @click=${() => this.#cutOff()}>${t("Cut Off")}</button>
-        <button class="tool is-button" title=${`${t("Clear the selection")} (Escape)`} @click=${() => this.#choose([])}>${t("Cancel")}</button>`,
+        <button class="tool is-button is-primary" data-command="partition" title=${`Cut them off from the others (Enter)`}
+          ?disabled=${isWhole} @click=${() => this.#cutOff()}>${"Cut Off"}</button>
+        <button class="tool is-button" title=${`Clear the selection (Escape)`} @click=${() => this.#choose([])}>${"Cancel"}</button>`,
       this.element,
     );
     // After a lasso, the bar gets the keyboard focus. When the bar disappears, a node gets the

@@ -3,7 +3,6 @@ import { downLegendText, maxLabelledNodes } from "../../cluster/node-status.ts";
 import { isInheritedTerm } from "../../log-table/model.ts";
 import type { PanelModel } from "../../model.ts";
 import { isLogPlayback, noOpCommand, type PanelPicture } from "../../protocol/protocol.ts";
-import { createTranslator, type Translate } from "../../../wording/index.ts";
 import { html } from "../../drawing/view/html.ts";
 import { arc, checkMarkPath, circle, NodeIcon, type NodeLook } from "../../drawing/view/shapes.ts";
 import { move, svg } from "../../drawing/view/svg.ts";
@@ -30,22 +29,21 @@ export class LegendView implements View {
   parts: LegendParts = { hasRing: true, hasLogs: true };
   #drawn = "";
 
-  draw({ picture, strings, showsDetails }: PanelModel): void {
+  draw({ picture, showsDetails }: PanelModel): void {
     if (picture === null) return;
-    const t = createTranslator(strings);
     const lesson = lessonParts({ picture, showsDetails });
     const { hasRing, hasLogs, isPaper = false } = this.parts;
     const { source } = picture;
     const hasMessages = hasRing && !isLogPlayback(source) && lesson?.hasMessages !== false;
     const hasTimers = hasRing && !source.isObserved && lesson?.hasTimers !== false;
     const items = [
-      ...(hasRing ? nodes(picture, t) : []),
-      ...(hasMessages ? [heartbeat(t)] : []),
-      ...(hasTimers ? [timer(t)] : []),
+      ...(hasRing ? nodes(picture) : []),
+      ...(hasMessages ? [heartbeat()] : []),
+      ...(hasTimers ? [timer()] : []),
       ...(hasLogs && !isLogPlayback(source) && lesson === undefined
-        ? entries(picture, isPaper, t)
+        ? entries(picture, isPaper)
         : []),
-      ...(hasRing && (hasLogs ? mayHaveTicks(picture) : hasTick(picture)) ? [knownCommit(t)] : []),
+      ...(hasRing && (hasLogs ? mayHaveTicks(picture) : hasTick(picture)) ? [knownCommit()] : []),
     ];
     const key = JSON.stringify(items);
     if (key === this.#drawn) return;
@@ -54,17 +52,17 @@ export class LegendView implements View {
   }
 }
 
-function heartbeat(t: Translate): LegendItem {
+function heartbeat(): LegendItem {
   const dot = (look: string, x: number) =>
     svg("path", { class: look, d: circle(3.2), transform: `translate(${x} 8)` });
-  return [t("heartbeat"), 18, () => [dot("sign is-filled", 4), dot("sign", 13.5)]];
+  return ["heartbeat", 18, () => [dot("sign is-filled", 4), dot("sign", 13.5)]];
 }
 
-function timer(t: Translate): LegendItem {
+function timer(): LegendItem {
   const ring = (look: string, d: string) =>
     svg("path", { class: look, d, transform: "translate(7 8)" });
   return [
-    t("timer"),
+    "timer",
     14,
     () => [ring("sign is-faint", circle(5.5)), ring("sign is-thick", arc(5.5, 0.65))],
   ];
@@ -82,11 +80,11 @@ function hasTick(picture: PanelPicture): boolean {
   return badges.some((badge) => badge?.kind === "entry" && badge.knowsCommit);
 }
 
-function knownCommit(t: Translate): LegendItem {
+function knownCommit(): LegendItem {
   const tick = () => [
     svg("path", { class: "sign", d: checkMarkPath, transform: "translate(4 8)" }),
   ];
-  return [t("knows it is committed"), 8, tick];
+  return ["knows it is committed", 8, tick];
 }
 
 /** After Continue, the nodes do not know which of their entries are committed, until a leader commits one. */
@@ -99,7 +97,7 @@ function hasOnlyInheritedEntries(picture: PanelPicture): boolean {
   return uncommitted.length > 0 && uncommitted.every((term) => isInheritedTerm(term ?? 0, picture));
 }
 
-function entries(picture: PanelPicture, isPaper: boolean, t: Translate): readonly LegendItem[] {
+function entries(picture: PanelPicture, isPaper: boolean): readonly LegendItem[] {
   const cell = (look: string, width = 13) =>
     svg("rect", { class: look, x: 1, y: 3, width, height: 10, rx: 2.5 });
   const noOp = () => [
@@ -110,33 +108,33 @@ function entries(picture: PanelPicture, isPaper: boolean, t: Translate): readonl
   if (isPaper) return noOps;
   return [
     hasOnlyInheritedEntries(picture)
-      ? [t("no commit seen"), 15, () => [cell("sign is-pale")]]
-      : [t("uncommitted"), 15, () => [cell("sign is-dashed")]],
+      ? ["no commit seen", 15, () => [cell("sign is-pale")]]
+      : ["uncommitted", 15, () => [cell("sign is-dashed")]],
     ...noOps,
-    [t("commit index"), 4, () => [svg("path", { class: "commit", d: "M2 1v14" })]],
+    ["commit index", 4, () => [svg("path", { class: "commit", d: "M2 1v14" })]],
   ];
 }
 
 /** The roles are written beside the nodes, unless there are too many. A played log may leave a node in doubt. */
-function nodes({ source, nodes: all }: PanelPicture, t: Translate): readonly LegendItem[] {
+function nodes({ source, nodes: all }: PanelPicture): readonly LegendItem[] {
   const item = (text: string, look: Partial<NodeLook>): LegendItem => [
     text,
     18,
     () => [nodeSign({ role: "follower", isDown: false, isStale: false, term: 0, ...look })],
   ];
   const roles = [
-    item(t("follower"), {}),
-    item(t("candidate"), { role: "candidate" }),
-    item(t("leader"), { role: "leader" }),
-    item(downLegendText(source, t), { isDown: true }),
+    item("follower", {}),
+    item("candidate", { role: "candidate" }),
+    item("leader", { role: "leader" }),
+    item(downLegendText(source), { isDown: true }),
   ];
   const doubt = (text: string, isHearsay: boolean) =>
     item(text, { logged: { hasRole: isHearsay, isHearsay } });
   return [
     ...(all.length > maxLabelledNodes ? roles : []),
-    ...(isLogPlayback(source) ? [doubt(t("role unknown"), false)] : []),
+    ...(isLogPlayback(source) ? [doubt("role unknown", false)] : []),
     ...(all.some(({ logged }) => logged?.isHearsay === true)
-      ? [doubt(t("known only from other nodes' lines"), true)]
+      ? [doubt("known only from other nodes' lines", true)]
       : []),
   ];
 }

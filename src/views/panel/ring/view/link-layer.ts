@@ -1,7 +1,6 @@
 import type { NodeId } from "../../../../raft/index.ts";
 import type { PanelPicture, Selection } from "../../protocol/protocol.ts";
 import { linkLaneBetween, type RingLayout } from "../ring-layout.ts";
-import type { Translate } from "../../../wording/index.ts";
 import { linkConditionsOf, linkCssClasses, type LinkEnds } from "../../cluster/link-status.ts";
 import { nodeNameLookup } from "../../cluster/node-status.ts";
 import { CutMark, LinkButton, LinkLineMark } from "./link-mark.ts";
@@ -37,7 +36,6 @@ export class LinkLayer {
     layout: RingLayout,
     groups: Groups,
     selection: Selection | null,
-    t: Translate,
   ): void {
     const running = picture.nodes.filter(({ life }) => life === "running");
     const up = running.map(({ id }) => id);
@@ -89,7 +87,7 @@ export class LinkLayer {
       // The bar stands on the lane of one direction, so it shows which direction is cut.
       (mark, direction) => mark.draw(lane(direction, direction.aside)),
     );
-    const context = { picture, nameOf: nodeNameLookup(picture), t };
+    const context = { picture, nameOf: nodeNameLookup(picture) };
     this.#buttons.draw(
       (layout.kind === "full" ? pairs : []).map((pair) => [key(pair), pair] as const),
       (button, pair) => button.draw(pair, lane(pair), key(pair) === selected, context),

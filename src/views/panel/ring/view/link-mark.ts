@@ -1,5 +1,4 @@
 import type { NodeId } from "../../../../raft/index.ts";
-import type { Translate } from "../../../wording/index.ts";
 import { linkCutFraction } from "../message-position.ts";
 import { linkLabel, linkState, type LinkEnds } from "../../cluster/link-status.ts";
 import type { PanelPicture } from "../../protocol/protocol.ts";
@@ -52,7 +51,6 @@ export class CutMark {
 export interface LinkDrawContext {
   readonly picture: PanelPicture;
   readonly nameOf: (id: NodeId) => string;
-  readonly t: Translate;
 }
 
 /** The area in which the user can click a link. It is wider than the line. */
@@ -65,12 +63,12 @@ export class LinkButton {
     isSelected: boolean,
     context: LinkDrawContext,
   ): void {
-    const { picture, nameOf, t } = context;
+    const { picture, nameOf } = context;
     setAttributes(this.element, {
       class: `link-area${isSelected ? " is-selected" : ""}`,
       d: `M${from.x} ${from.y}L${to.x} ${to.y}`,
       "data-link": `${ends.from} ${ends.to}`,
-      "aria-label": linkLabel(picture, ends, nameOf, t),
+      "aria-label": linkLabel(picture, ends, nameOf),
       "aria-pressed": String(isSelected),
       "data-vscode-context": JSON.stringify({
         webviewSection: "link",

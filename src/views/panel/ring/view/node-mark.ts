@@ -24,7 +24,6 @@ import { BadgeMark } from "./badge-mark.ts";
 import { badgeHeight, type Box, type Point, type RingLayout } from "../ring-layout.ts";
 import type { NodeLabelPosition, NodeLabelSize } from "../label-positions.ts";
 import { initialledNames, shortNames } from "../../cluster/short-names.ts";
-import type { Translate } from "../../../wording/index.ts";
 import {
   checkMarkPath,
   circle,
@@ -59,7 +58,6 @@ export interface NodeDrawContext {
   readonly isFocusable: boolean;
   readonly showsDetails: boolean;
   readonly lesson: LessonParts | undefined;
-  readonly t: Translate;
 }
 
 /** All that the look of a node depends on. */
@@ -84,8 +82,7 @@ function isSame(drawn: Drawn, before: Drawn | null): boolean {
     drawn.isStale === before.isStale &&
     drawn.lesson === before.lesson &&
     drawn.blame === before.blame &&
-    drawn.role === before.role &&
-    drawn.t === before.t
+    drawn.role === before.role
   );
 }
 
@@ -154,7 +151,7 @@ export class NodeMark {
 
   /** Draws all that does not depend on the time. */
   draw(node: NodePicture, at: Point, context: NodeDrawContext): void {
-    const { picture, layout, isSelected, isFocusable, showsDetails, t } = context;
+    const { picture, layout, isSelected, isFocusable, showsDetails } = context;
     const isStale = isStaleLeader(node, picture);
     const role = roleText(node, context);
     const blame = blameCertaintyOf(node.id, picture);
@@ -168,8 +165,7 @@ export class NodeMark {
       lesson: JSON.stringify(context.lesson ?? null),
       blame,
       role,
-      shortRole: shortRoleText(node, picture, t),
-      t,
+      shortRole: shortRoleText(node, picture),
     };
     if (isSame(drawn, this.#drawn)) return;
     this.#drawn = drawn;
@@ -194,7 +190,7 @@ export class NodeMark {
       class: [nodeClasses(look), ...states.filter((state) => state !== false)].join(" "),
       "data-vscode-context": nodeMenuContext(node),
     });
-    this.#label = nodeLabel(node, picture, t);
+    this.#label = nodeLabel(node, picture);
     this.element.style.setProperty("--term", termColour(node.currentTerm));
     move(this.element, at.x, at.y);
     const { outline, mark } = roleShape(look, radius);
@@ -219,27 +215,26 @@ export class NodeMark {
 
   /** Draws what depends only on the time. */
   tick(node: NodePicture, context: NodeDrawContext, time: number): void {
-    const { picture, layout, showsDetails, t } = context;
+    const { picture, layout, showsDetails } = context;
     const timer = showsTimer(node, context) ? remainingTimer(node, picture, time) : null;
     // While time goes on, the time left would be wrong before a screen reader has read it. So the
     // label leaves it out.
     const isStill = !picture.clock.runs && timer !== null;
-    const timed = isStill ? t("{0}, {1} left", this.#label, roundedMillis(timer.millis)) : null;
+    const timed = isStill ? `${this.#label}, ${roundedMillis(timer.millis)} left` : null;
     setAttributes(this.#button, { "aria-label": timed ?? this.#label });
     this.#drawTimer(timer === null ? null : (drawnTimer(node, picture, time) ?? timer.part));
     if (showsDetails && layout.kind === "full")
-      setText(this.#subtitle, timerText(node, picture, time, t));
+      setText(this.#subtitle, timerText(node, picture, time));
   }
 
   /** Returns whether the badge has changed. */
   drawBadge(node: NodePicture, context: NodeDrawContext, time: number): boolean {
-    const { picture, layout, t } = context;
+    const { picture, layout } = context;
     return this.#badge.draw(
       shownBadge(node, context, time),
       layout.maxBadgeWidth,
       badgeTop(node, layout),
       picture,
-      t,
     );
   }
 
@@ -291,7 +286,7 @@ export class NodeMark {
     setAttributes(this.#mark, { d: mark ?? "", class: "node-mark", transform });
     // A crown or a cross above the texts pushes them down.
     const nameLine = this.#drawName(node, context, nameSize, mark === null ? -1 : radius * 0.17);
-    const term = context.t("term {0}", isTermKnown(node) ? node.currentTerm : "?");
+    const term = `term ${isTermKnown(node) ? node.currentTerm : "?"}`;
     const tightLineHeight = mark === null ? 11.5 : 10;
     const y = nameLine + (radius < minRoomyRadius ? tightLineHeight : 1.15 * size);
     const fits = y <= textReach(shapeOf(node), radius, textWidth(term, `${size}px`));
@@ -390,7 +385,7 @@ function fitFontSize(room: number, names: readonly string[], wanted: number): nu
 
 /** Measures the text beside a node. */
 export function measureNodeLabel(node: NodePicture, context: NodeDrawContext): NodeLabelSize {
-  const { picture, layout, showsDetails, t } = context;
+  const { picture, layout, showsDetails } = context;
   const isRunning = node.life === "running";
   const vote = voteText(node, context);
   const title = textWidth(roleText(node, context), fonts.boldLabel);
@@ -400,16 +395,16 @@ export function measureNodeLabel(node: NodePicture, context: NodeDrawContext): N
   const sub =
     isRunning && node.logged === undefined
       ? node.role === "leader"
-        ? t("heartbeat in {0}", "000 ms")
-        : t("timeout in {0}", "000 ms")
-      : timerText(node, picture, 0, t);
+        ? `heartbeat in 000 ms`
+        : `timeout in 000 ms`
+      : timerText(node, picture, 0);
   const isPlain = isRunning && node.role === "follower" && !isHanging(node, picture);
   const isAsking = isRunning && node.role === "candidate";
   return {
     id: node.id,
     ...(showsDetails && { width: Math.max(title, textWidth(sub, fonts.caption)) }),
     titleWidth: title,
-    ...(isAsking && { shortWidth: textWidth(shortRoleText(node, picture, t), fonts.boldLabel) }),
+    ...(isAsking && { shortWidth: textWidth(shortRoleText(node, picture), fonts.boldLabel) }),
     // The inside is for messages and ballots, unless the text is important.
     isOutsideOnly: isPlain || isAsking,
     weight: isPlain && vote === undefined ? 0 : isRunning ? 2 : 1,
@@ -434,26 +429,24 @@ function badgeTop({ role, life }: NodePicture, { radius }: RingLayout): number {
 
 /** The text beside a node. It leaves out what the badge shows. */
 function roleText(node: NodePicture, context: NodeDrawContext): string {
-  const { picture, t } = context;
+  const { picture } = context;
   const showsVotes = shownBadge(node, context, picture.clock.time)?.kind !== "votes";
-  return voteText(node, context) ?? shownRoleText(node, picture, t, { showsVotes });
+  return voteText(node, context) ?? shownRoleText(node, picture, { showsVotes });
 }
 
 /** While a lesson speaks of votes, a follower's vote takes the place of its role, unless it wears that vote. */
 function voteText(node: NodePicture, context: NodeDrawContext): string | undefined {
   const { id, life, role, votedFor } = node;
-  const { picture, lesson, t } = context;
+  const { picture, lesson } = context;
   if (shownBadge(node, context, picture.clock.time)?.kind === "vote") return undefined;
   const isVoter = life === "running" && role === "follower" && votedFor !== null;
   if (lesson?.hasVotes !== true || !isVoter) return undefined;
-  return votedFor === id
-    ? t("voted for itself")
-    : t("voted for {0}", nodeNameLookup(picture)(votedFor));
+  return votedFor === id ? "voted for itself" : `voted for ${nodeNameLookup(picture)(votedFor)}`;
 }
 
 /** The role without its votes, which the ballots show too. */
-function shortRoleText(node: NodePicture, picture: PanelPicture, t: Translate): string {
-  return shownRoleText(node, picture, t, { showsVotes: false });
+function shortRoleText(node: NodePicture, picture: PanelPicture): string {
+  return shownRoleText(node, picture, { showsVotes: false });
 }
 
 /**

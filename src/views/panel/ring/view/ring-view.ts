@@ -7,7 +7,6 @@ import type { FlightPicture, NodePicture, PanelPicture } from "../../protocol/pr
 import { nodeBoxes, ringLayout, type Box, type RingLayout } from "../ring-layout.ts";
 import { ringOrder } from "../ring-order.ts";
 import { placeNodeLabels, type NodeLabelPosition } from "../label-positions.ts";
-import { createTranslator, type Translate } from "../../../wording/index.ts";
 import { CaptionLayer, detailedCaption, lessonCaption } from "./caption-layer.ts";
 import { FlightLayer } from "./flight-layer.ts";
 import { html } from "../../drawing/view/html.ts";
@@ -28,7 +27,6 @@ interface Drawn {
   readonly selection: PanelModel["selection"];
   readonly layout: RingLayout;
   readonly showsDetails: boolean;
-  readonly t: Translate;
 }
 
 /** The nodes in a ring, and the messages between them: the part of the page that moves. */
@@ -82,7 +80,7 @@ export class RingView implements View {
   }
 
   draw(model: PanelModel, time: number): void {
-    const { picture, selection, strings, group, showsDetails } = model;
+    const { picture, selection, group, showsDetails } = model;
     if (picture === null) return;
     this.#group = group;
     const before = this.#drawn;
@@ -97,14 +95,12 @@ export class RingView implements View {
       before.picture.source === picture.source &&
       before.picture.beat === picture.beat &&
       before.selection === selection;
-    const t = isSame ? before.t : createTranslator(strings);
     const lesson = lessonParts(model);
     const context = {
       picture,
       layout,
       showsDetails,
       lesson,
-      t,
       isSelected: false,
       isFocusable: false,
     };
@@ -117,13 +113,13 @@ export class RingView implements View {
     }
     if (!isSame || haveBadgesChanged)
       this.#placeLabels(layout.kind === "full" ? picture.nodes : [], context);
-    this.#drawFlights(model, layout, time, t);
-    this.#drawn = { picture, selection, layout, showsDetails, t };
+    this.#drawFlights(model, layout, time);
+    this.#drawn = { picture, selection, layout, showsDetails };
   }
 
   /** Moves the messages, and leaves all else as it was drawn last. */
   drawMessages(model: PanelModel, time: number): void {
-    if (this.#drawn !== null) this.#drawFlights(model, this.#drawn.layout, time, this.#drawn.t);
+    if (this.#drawn !== null) this.#drawFlights(model, this.#drawn.layout, time);
   }
 
   #layoutOf(picture: PanelPicture, showsDetails: boolean): RingLayout | null {
@@ -142,12 +138,12 @@ export class RingView implements View {
 
   /** Draws what stands still while time goes on. */
   #drawStaticParts(context: NodeDrawContext, selection: PanelModel["selection"]): void {
-    const { picture, layout, t } = context;
-    setAttributes(this.#svg, { "aria-label": t("Cluster") });
-    const sides = labelledSides(picture, t);
+    const { picture, layout } = context;
+    setAttributes(this.#svg, { "aria-label": "Cluster" });
+    const sides = labelledSides(picture);
     const groups = sides.map(({ nodes }) => nodes);
     this.#partition.draw(sides, layout);
-    this.#links.draw(picture, layout, groups, selection, t);
+    this.#links.draw(picture, layout, groups, selection);
     const first = picture.nodes[0]?.id;
     const focused = this.#nodes.get(this.#focused ?? "") === undefined ? first : this.#focused;
     const placed = picture.nodes.flatMap((node) => {
@@ -189,12 +185,11 @@ export class RingView implements View {
     { picture, selection, showsDetails }: PanelModel,
     layout: RingLayout,
     time: number,
-    t: Translate,
   ): void {
     if (picture === null) return;
     const focused = focusedFlight();
     const [texts, badges] = [this.#texts, this.#badges];
-    const scene = { layout, cuts: this.#partition.cuts, texts, badges, showsDetails, t };
+    const scene = { layout, cuts: this.#partition.cuts, texts, badges, showsDetails };
     const boxes = this.#flights.draw(picture, selection, scene, time);
     // If a message with the focus has arrived, its receiver gets the focus.
     if (focused?.isConnected === false) {
@@ -206,7 +201,7 @@ export class RingView implements View {
     const isStill = isMotionReduced() || !picture.clock.runs;
     const textOf = (flight: FlightPicture) =>
       hasNames
-        ? lessonCaption(flight, t)
+        ? lessonCaption(flight)
         : detailedCaption(flight, isStill, this.#flights.isNamed(flight));
     this.#captions.draw(boxes, textOf, isStill, this.#size, () => [
       ...nodeBoxes(layout, hasTimers ? 8 : 0),

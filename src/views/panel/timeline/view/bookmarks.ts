@@ -1,6 +1,5 @@
 import type { BookmarkPicture, PanelPicture, SourceInfo } from "../../protocol/protocol.ts";
 import type { Scale } from "../model.ts";
-import type { Translate } from "../../../wording/index.ts";
 import { momentTime } from "../../cluster/moment-time.ts";
 import { html } from "../../drawing/view/html.ts";
 import { consumeEvent, enableRovingTabindex } from "../../drawing/view/roving-tabindex.ts";
@@ -12,7 +11,6 @@ export interface BookmarksContext {
   readonly picture: PanelPicture;
   readonly shape: TimelineDimensions;
   readonly scale: Scale;
-  readonly t: Translate;
 }
 
 /**
@@ -40,16 +38,15 @@ export class TimelineBookmarks {
     enableRovingTabindex(this.element, ".timeline-flag");
   }
 
-  draw({ picture, shape, scale, t }: BookmarksContext): void {
+  draw({ picture, shape, scale }: BookmarksContext): void {
     const { bookmarks, clock } = picture;
-    setAttributes(this.element, { "aria-label": t("Bookmarks") });
+    setAttributes(this.element, { "aria-label": "Bookmarks" });
     const all = bookmarks.map((bookmark) => [bookmark.seq, bookmark] as const);
     this.#flags.draw(all, (flag, bookmark) => {
       const isHere = clock.position === "past" && clock.seq === bookmark.seq;
       flag.draw(bookmark, Math.round(scale.at(bookmark.time)), {
         shape,
         isHere,
-        t,
         source: picture.source,
       });
     });
@@ -98,12 +95,10 @@ class Flag {
     {
       shape,
       isHere,
-      t,
       source,
     }: {
       readonly shape: TimelineDimensions;
       readonly isHere: boolean;
-      readonly t: Translate;
       readonly source: SourceInfo;
     },
   ): void {
@@ -122,7 +117,7 @@ class Flag {
     this.#note.replaceChildren(html("b", "mono", at), text === "" ? "" : ` ${text}`);
     element.setAttribute(
       "aria-label",
-      text === "" ? t("Bookmark at {0}", at) : t("Bookmark at {0}: {1}", at, text),
+      text === "" ? `Bookmark at ${at}` : `Bookmark at ${at}: ${text}`,
     );
   }
 }

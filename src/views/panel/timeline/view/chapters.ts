@@ -36,7 +36,7 @@ class ChapterMark {
   draw(
     { name, from, end }: TestSpan,
     to: number,
-    { picture, scale, shape, t }: TimelineOverviewContext,
+    { picture, scale, shape }: TimelineOverviewContext,
   ): void {
     const [left, right] = [scale.at(from), Math.max(scale.at(from) + 1, scale.at(to) - 1)];
     const y = shape.chapters;
@@ -52,11 +52,7 @@ class ChapterMark {
     setText(this.#name, fitting(name, room));
     setAttributes(this.#name, { x: left + edge, y: y + 11 });
     const verdict =
-      outcome === null
-        ? name
-        : outcome === "passed"
-          ? t("{0}: passed", name)
-          : t("{0}: failed", name);
+      outcome === null ? name : outcome === "passed" ? `${name}: passed` : `${name}: failed`;
     setText(this.#title, `${momentTime(picture.source, from, 1)}: ${verdict}`);
   }
 }

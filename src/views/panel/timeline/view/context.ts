@@ -1,5 +1,4 @@
 import type { Millis } from "../../../../raft/index.ts";
-import type { Translate } from "../../../wording/index.ts";
 import type { PanelPicture } from "../../protocol/protocol.ts";
 import type { LeaderBand } from "../leader-bands.ts";
 import type { Scale, TimeSpan } from "../model.ts";
@@ -15,7 +14,6 @@ export interface TimelineOverviewContext {
   readonly bands: readonly LeaderBand[];
   /** False if the only marks are findings and branches. */
   readonly showsAllMarks: boolean;
-  readonly t: Translate;
 }
 
 /** All that is needed to draw the part of the run within the brush. */

@@ -25,7 +25,7 @@ export class TimelineGaps {
   readonly #boxes = new ElementPool<number, GapMark>(this.element, () => new GapMark());
 
   draw(
-    { picture, shape, scale, t }: TimelineOverviewContext,
+    { picture, shape, scale }: TimelineOverviewContext,
     lanes: TimelineLanesContext | null,
   ): void {
     const placed = ({ from, to, text }: UnknownLeaderSpan, { at }: Scale) => {
@@ -33,7 +33,7 @@ export class TimelineGaps {
       const x = Math.min(Math.max(shape.left, at(from)), shape.right - minWidth);
       return [{ x, width: Math.max(minWidth, Math.min(shape.right, at(to)) - x), text }];
     };
-    const band = { y: shape.band, height: shape.bandHeight, labels: [t("unknown"), "?"] };
+    const band = { y: shape.band, height: shape.bandHeight, labels: ["unknown", "?"] };
     const frame = { y: shape.lanes - 2, height: shape.lanesEnd - shape.lanes + 2, labels: [] };
     const boxes = (picture.source.logSummary?.gaps ?? []).flatMap((gap): readonly Box[] => [
       ...placed(gap, scale).map((position) => ({ ...position, ...band })),
@@ -44,7 +44,7 @@ export class TimelineGaps {
     const nameOf = nodeNameLookup(picture);
     const ends = (picture.source.logSummary?.ends ?? []).flatMap(({ node, from, to }) => {
       if (from >= to) return [];
-      const text = t("{0} may still lead", nameOf(node));
+      const text = `${nameOf(node)} may still lead`;
       const labels = [text, `${nameOf(node)}?`, "?"];
       return placed({ from, to, text }, scale).map((position) => ({
         ...position,

@@ -14,7 +14,7 @@ const [padding, seam] = [5, 2];
 /** A time without a leader can be seen at this width, though it has no text. */
 const minGapWidth = 8;
 
-type BarContext = Pick<TimelineOverviewContext, "picture" | "t">;
+type BarContext = Pick<TimelineOverviewContext, "picture">;
 
 /** Who led when: a band for each leader in the colour of its term, and a grey one for each time without. */
 export class LeaderBar {
@@ -46,16 +46,16 @@ export function bandWidths(
 }
 
 /** The texts for a band, longest first. */
-function bandTexts({ picture, t }: BarContext): (span: LeaderSpan) => readonly string[] {
+function bandTexts({ picture }: BarContext): (span: LeaderSpan) => readonly string[] {
   const names = picture.members.map(({ name }) => name);
   const areLong = names.some((name) => name.length > 10);
   const short = shortNames(areLong ? names : []);
   return ({ leader, term, hasStaleLeader }) => {
     // The bar shows only leaders that can commit. A stale one outlasts this gap, so it gets no band.
-    if (hasStaleLeader === true) return [t("no leader that can commit")];
+    if (hasStaleLeader === true) return ["no leader that can commit"];
     // Another program may have had a leader that no message or line has shown.
-    if (leader === null) return [picture.source.isObserved ? t("no leader seen") : t("no leader")];
-    const withTerm = term === 0 ? [] : [`${leader} · ${t("term {0}", term)}`];
+    if (leader === null) return [picture.source.isObserved ? "no leader seen" : "no leader"];
+    const withTerm = term === 0 ? [] : [`${leader} · term ${term}`];
     return [...withTerm, leader, short.get(leader) ?? leader];
   };
 }
@@ -72,7 +72,7 @@ class BandMark {
   #term = -1;
 
   draw(band: LeaderBand, texts: readonly string[], context: TimelineOverviewContext): void {
-    const { picture, shape, scale, bands, t } = context;
+    const { picture, shape, scale, bands } = context;
     const { leader, term, from, to } = band;
     // With whole pixels, a long run changes its bar only now and then.
     const x = Math.round(band.left);
@@ -100,8 +100,8 @@ class BandMark {
     const time = (at: number) => momentTime(picture.source, at, 10);
     const title =
       band === bands.at(-1)
-        ? t("{0}, since {1}", whole, time(from))
-        : t("{0}, from {1} to {2}", whole, time(from), time(to));
+        ? `${whole}, since ${time(from)}`
+        : `${whole}, from ${time(from)} to ${time(to)}`;
     setText(this.#title, title);
   }
 }

@@ -1,4 +1,3 @@
-import { createTranslator, type Translate } from "../../../wording/index.ts";
 import type { PanelModel } from "../../model.ts";
 import { isLogPlayback, type MarkPictureKind, type PanelPicture } from "../../protocol/protocol.ts";
 import { isLostFlight } from "../../ring/message-position.ts";
@@ -19,7 +18,7 @@ export class TimelineLegend implements View {
         Pick<PanelPicture["timeline"], "marks"> & { readonly hasLost: boolean })
     | null = null;
 
-  draw({ picture, strings }: PanelModel): void {
+  draw({ picture }: PanelModel): void {
     if (picture === null) return;
     const { runs, timeline, printMarks } = picture;
     const drawn = this.#drawn;
@@ -28,36 +27,34 @@ export class TimelineLegend implements View {
       timeline.marks === drawn?.marks && runs === drawn.runs && printMarks === drawn.printMarks;
     if (hasSameMarks && hasLost === drawn.hasLost) return;
     this.#drawn = { marks: timeline.marks, runs, printMarks, hasLost };
-    const t = createTranslator(strings);
-    const kinds = new Set([...timeline.marks, ...branchMarks(runs, t)].map(({ kind }) => kind));
-    const shown = meanings(isLogPlayback(picture.source), t)
+    const kinds = new Set([...timeline.marks, ...branchMarks(runs)].map(({ kind }) => kind));
+    const shown = meanings(isLogPlayback(picture.source))
       .filter(([kind]) => kinds.has(kind))
       .map(([kind, text]): Meaning => [markIcon(kind), text]);
     if (picture.source.logSummary?.ends?.some(({ from, to }) => from < to) === true)
-      shown.push([{ className: "lane-end", d: "M-5.5 -3h11v6h-11z" }, t("may still lead")]);
+      shown.push([{ className: "lane-end", d: "M-5.5 -3h11v6h-11z" }, "may still lead"]);
     if (picture.nodes.some(({ logged }) => logged !== undefined))
-      shown.push([{ className: "lane-unknown", d: "M-6 0h12" }, t("role unknown")]);
+      shown.push([{ className: "lane-unknown", d: "M-6 0h12" }, "role unknown"]);
     if (printMarks !== null)
-      shown.push([{ className: "timeline-print", d: printIconPath }, t("print")]);
-    if (hasLost)
-      shown.push([{ className: "message-lost", d: "M-4 -4h8M0 -4v9" }, t("lost message")]);
+      shown.push([{ className: "timeline-print", d: printIconPath }, "print"]);
+    if (hasLost) shown.push([{ className: "message-lost", d: "M-4 -4h8M0 -4v9" }, "lost message"]);
     if (shown.map(([, text]) => text).join("") === this.element.textContent) return;
     this.element.replaceChildren(...shown.map(item));
   }
 }
 
-function meanings(isLog: boolean, t: Translate): readonly (readonly [MarkPictureKind, string])[] {
+function meanings(isLog: boolean): readonly (readonly [MarkPictureKind, string])[] {
   return [
-    ["election", t("election")],
-    ["leader", t("new leader")],
-    ["submit", t("submit")],
-    ["commit", t("commit")],
-    ["crash", isLog ? t("stop") : t("crash")],
-    ["restart", isLog ? t("start") : t("restart")],
-    ["cut", t("network fault")],
-    ["heal", t("healed")],
-    ["branch", t("branch")],
-    ["finding", t("finding")],
+    ["election", "election"],
+    ["leader", "new leader"],
+    ["submit", "submit"],
+    ["commit", "commit"],
+    ["crash", isLog ? "stop" : "crash"],
+    ["restart", isLog ? "start" : "restart"],
+    ["cut", "network fault"],
+    ["heal", "healed"],
+    ["branch", "branch"],
+    ["finding", "finding"],
   ];
 }
 

@@ -86,9 +86,9 @@ export class TimelineOverview {
   }
 
   draw(context: TimelineOverviewContext): void {
-    const { shape, window, scale, showsAllMarks, t } = context;
+    const { shape, window, scale, showsAllMarks } = context;
     const { left, right, band, bandHeight, isNarrow } = shape;
-    setText(this.#caption, isNarrow ? "" : t("leader"));
+    setText(this.#caption, isNarrow ? "" : "leader");
     setAttributes(this.#caption, { x: left - 8, y: band + 13 });
     this.#drawForgotten(context);
     this.#chapters.draw(context);
@@ -117,7 +117,7 @@ export class TimelineOverview {
     });
   }
 
-  #drawForgotten({ picture, shape, t }: TimelineOverviewContext): void {
+  #drawForgotten({ picture, shape }: TimelineOverviewContext): void {
     const { start, forgotten } = picture.timeline;
     const { isSlim = false, left, marks } = shape;
     setVisible(this.#start, forgotten > 0 && (!shape.isNarrow || isSlim));
@@ -129,14 +129,14 @@ export class TimelineOverview {
       "text-anchor": isSlim ? "start" : "end",
     });
     setTextSize(this.#start, 11);
-    setText(this.#forgotten, t("The first {0} events are no longer kept.", forgotten));
+    setText(this.#forgotten, `The first ${forgotten} events are no longer kept.`);
   }
 
   /**
    * It takes time to choose from all marks, so this is done only if the marks or their positions have
    * changed.
    */
-  #thin({ picture, shape, scale, whole, t }: TimelineOverviewContext): void {
+  #thin({ picture, shape, scale, whole }: TimelineOverviewContext): void {
     const { left, right } = shape;
     const { runs, timeline } = picture;
     const { marks } = timeline;
@@ -145,7 +145,7 @@ export class TimelineOverview {
     const before = this.#thinnedFrom;
     if (marks === before.marks && runs === before.runs && key === before.key) return;
     this.#thinnedFrom = { marks, runs, key };
-    const all = [...marks, ...branchMarks(runs, t)];
+    const all = [...marks, ...branchMarks(runs)];
     this.#thinned = thinOutMarks(all, scale.at, { left, right, apart: markGap, bookmarks });
   }
 

@@ -1,4 +1,4 @@
-import { timeText, type Translate } from "../../../wording/index.ts";
+import { timeText } from "../../../wording/index.ts";
 import type { PrintMark, PrintMarks } from "../../protocol/protocol.ts";
 import { ElementPool, move, setAttributes, setText, svg } from "../../drawing/view/svg.ts";
 import type { TimelineLanesContext, TimelineOverviewContext } from "./context.ts";
@@ -42,7 +42,7 @@ export class TimelinePrints {
   }
 
   draw(
-    { picture, shape, whole, scale, bands, showsAllMarks, t }: TimelineOverviewContext,
+    { picture, shape, whole, scale, bands, showsAllMarks }: TimelineOverviewContext,
     lanes: TimelineLanesContext | null,
   ): void {
     const { printMarks, nodes } = picture;
@@ -56,7 +56,7 @@ export class TimelinePrints {
     this.#placed = marks === null || lanes === null || shape.isDense ? [] : placed(marks, lanes);
     this.#signs.draw(
       this.#placed.map((each) => [each.mark.seq, each] as const),
-      (sign, each) => sign.draw(each, t),
+      (sign, each) => sign.draw(each),
     );
     if (marks !== null && lanes !== null) this.#ask(lanes);
   }
@@ -89,9 +89,9 @@ class Sign {
     this.element.append(this.#title, svg("rect", area), svg("path", { d: printIconPath }));
   }
 
-  draw({ mark: { time, text, count }, x, y }: Placed, t: Translate): void {
+  draw({ mark: { time, text, count }, x, y }: Placed): void {
     move(this.element, x, y);
-    const all = count === 1 ? text : t("{0} (and {1} more)", text, count - 1);
+    const all = count === 1 ? text : `${text} (and ${count - 1} more)`;
     setText(this.#title, `${timeText(time)}: ${all}`);
   }
 }

@@ -19,7 +19,6 @@ import {
   type TimeSpan,
   type Zoom,
 } from "../model.ts";
-import { createTranslator, type Translate } from "../../../wording/index.ts";
 import { hatchPatterns } from "../../drawing/view/hatch.ts";
 import { html } from "../../drawing/view/html.ts";
 import { setAttributes, setVisible, svg } from "../../drawing/view/svg.ts";
@@ -179,32 +178,29 @@ export class TimelineView implements View {
   #barOf(
     picture: PanelPicture,
     shape: TimelineDimensions,
-    t: Translate,
   ): Pick<TimelineOverviewContext, "whole" | "bands" | "scale"> {
     // The bar must not move under the pointer.
     if (this.#input.isDragging && this.#drawn !== null) return this.#drawn.run;
     const { left, right, isNarrow } = shape;
     const { timeline, clock } = picture;
     const whole = isNarrow ? elapsedSpan(timeline, clock) : wholeSpan(timeline, picture);
-    const wantedWidths = bandWidths({ picture, t }, shape.isSlim);
+    const wantedWidths = bandWidths({ picture }, shape.isSlim);
     const bands = leaderBands(timeline.leaders, whole, { left, right, wantedWidths });
     return { whole, bands, scale: bandScale(bands) };
   }
 
   #drawAll(model: PanelModel, picture: PanelPicture, zoom: Zoom): void {
     const { showsDetails } = model;
-    const t = createTranslator(model.strings);
     const [width, form] = [this.#width, this.#form];
     const shape = timelineDimensions(timelineContentSize(picture), width, form);
     const { left, right, isNarrow, pictureHeight: height } = shape;
     const window = visibleSpan(zoom);
     const run: TimelineOverviewContext = {
-      ...this.#barOf(picture, shape, t),
+      ...this.#barOf(picture, shape),
       picture,
       shape,
       window,
       showsAllMarks: showsDetails || !isNarrow,
-      t,
     };
     const lanes: TimelineLanesContext | null = isNarrow
       ? null
@@ -222,7 +218,7 @@ export class TimelineView implements View {
     setAttributes(this.#svg, {
       width,
       height,
-      "aria-label": t("Timeline"),
+      "aria-label": "Timeline",
       "aria-orientation": "horizontal",
     });
     setAttributes(this.#clip, { x: left, width: Math.max(0, right - left), height });

@@ -1,5 +1,4 @@
 import { html, nothing, type TemplateResult } from "lit";
-import type { Translate } from "../../../wording/index.ts";
 import type { Send } from "../../drawing/view/view.ts";
 import { isRunInProgress, type PanelPicture } from "../../protocol/protocol.ts";
 import { breakpoints } from "../../drawing/sizes.ts";
@@ -14,19 +13,18 @@ interface PlayerEndOptions {
   readonly width: number;
   readonly run: (tool: Tool) => void;
   readonly send: Send;
-  readonly t: Translate;
 }
 
 /** The end of the player says what kind of run this is, and has the ways back: to the present, and from a branch. */
 export function playerEnd(picture: PanelPicture, options: PlayerEndOptions): TemplateResult {
   const { source } = picture;
-  const { goLive, width, run, send, t } = options;
+  const { goLive, width, run, send } = options;
   const isBranch = isBranchShown(picture);
   const isSimulated = source.about?.kind === "simulation";
   const isLive = !isSimulated && isRunInProgress(source);
-  const word = source.state === "paused" ? t("paused") : isLive ? t("live") : undefined;
+  const word = source.state === "paused" ? "paused" : isLive ? "live" : undefined;
   const state = html`<span class="run-state">
-    ${isSimulated ? html`<span class="simulated">${t("simulated")}</span>` : nothing}
+    ${isSimulated ? html`<span class="simulated">simulated</span>` : nothing}
     ${word === undefined || goLive ? nothing : html`<span class="present">${word}</span>`}
   </span>`;
   if (!isBranch) {
@@ -37,7 +35,7 @@ export function playerEnd(picture: PanelPicture, options: PlayerEndOptions): Tem
     >`;
   }
   // "Live" would be taken for the user's own cluster.
-  const title = t("Go to the End");
+  const title = "Go to the End";
   const toEnd = goLive && toolButton({ ...goLive, icon: "arrow-right", title, label: "" }, run);
   const { wayBack } = source;
   const back =
@@ -47,7 +45,6 @@ export function playerEnd(picture: PanelPicture, options: PlayerEndOptions): Tem
           wayBack,
           width < branchBreakpoints.backIcon ? toolIcon("discard") : wayBack.label,
           send,
-          t,
         );
   const look = width < branchBreakpoints.tight ? "is-tight" : "";
   return html`<span class="player-end of-branch ${look}">${state}${toEnd}${back}</span>`;

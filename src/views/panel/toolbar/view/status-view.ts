@@ -17,12 +17,7 @@ import {
 import { shownDiagnosis } from "../../cluster/shown-diagnosis.ts";
 import { diagnosisHeader } from "../../headers/view/diagnosis-header.ts";
 import type { Diagnosis } from "../../../../rules/index.ts";
-import {
-  createTranslator,
-  diagnosisHeadline,
-  withFullStop,
-  type Translate,
-} from "../../../wording/index.ts";
+import { diagnosisHeadline, withFullStop } from "../../../wording/index.ts";
 import { hasNodeFiles } from "../../inspector/model.ts";
 import { hasToolsInHeadline } from "../toolbar-tools.ts";
 import { fitHeadline } from "./fit-headline.ts";
@@ -102,24 +97,19 @@ export class StatusView implements View {
     if (headline !== null) fitHeadline(headline);
   }
 
-  #drawModel({ picture, strings, refusal }: PanelModel): void {
+  #drawModel({ picture, refusal }: PanelModel): void {
     if (picture === null) return;
     const diagnosis = shownDiagnosis(picture);
     const warning = refusal ?? picture.source.debugging?.departure ?? null;
-    if (diagnosis === undefined) this.#drawStatus(picture, warning, createTranslator(strings));
-    else this.#drawDiagnosis(diagnosis, picture, warning, createTranslator(strings));
+    if (diagnosis === undefined) this.#drawStatus(picture, warning);
+    else this.#drawDiagnosis(diagnosis, picture, warning);
   }
 
   /** A sentence about the cluster would name other nodes than the diagnosis, and seem to blame them. */
-  #drawDiagnosis(
-    diagnosis: Diagnosis,
-    picture: PanelPicture,
-    refusal: string | null,
-    t: Translate,
-  ): void {
+  #drawDiagnosis(diagnosis: Diagnosis, picture: PanelPicture, refusal: string | null): void {
     const { source, runs, members, findings, clock, event } = picture;
     const isThere = clock.seq === diagnosis.seq || event === null;
-    this.#speak(isThere ? diagnosisHeadline(diagnosis, t) : withFullStop(event.text));
+    this.#speak(isThere ? diagnosisHeadline(diagnosis) : withFullStop(event.text));
     const parts = [source, runs, members, findings.length, refusal];
     const key = JSON.stringify([diagnosis.test, this.#openFold, ...parts]);
     if (key === this.#drawn) return;
@@ -128,20 +118,20 @@ export class StatusView implements View {
       this.#openFold = name;
       if (this.#last !== null) this.#drawModel(this.#last);
     };
-    const context = { ...this.#context, picture, t };
+    const context = { ...this.#context, picture };
     render(
       template`${diagnosisHeader(diagnosis, { name: this.#openFold, open }, context)} ${refusalLine(refusal)}`,
       this.#shown,
     );
   }
 
-  #drawStatus(picture: PanelPicture, refusal: string | null, t: Translate): void {
+  #drawStatus(picture: PanelPicture, refusal: string | null): void {
     const { source, clock, findings, reason, runs, beat } = picture;
     // The sentence about the cluster may answer a lesson's question.
     const isAsking = beat !== null && beat.choices.length > 0 && source.lesson !== undefined;
     const headline: ClusterHeadline = isAsking
-      ? { title: t("The run waits for your guess."), notes: [] }
-      : createHeadline(picture, t);
+      ? { title: "The run waits for your guess.", notes: [] }
+      : createHeadline(picture);
     const event = isAsking ? null : currentEventText(picture, headline);
     const why = reason?.why.map(({ text }) => text) ?? [];
     const shownEvent = this.#isEventListed() ? null : event;
@@ -152,30 +142,30 @@ export class StatusView implements View {
     if (key === this.#drawn) return;
     this.#drawn = key;
     // The user's own run has a present, which the past must not be taken for.
-    const past = source.hasControl && clock.position === "past" ? t("Past") : null;
+    const past = source.hasControl && clock.position === "past" ? "Past" : null;
     const mayBreakRules = source.isObserved || source.without.length > 0;
     render(
-      template`${this.#header(picture, t)}
+      template`${this.#header(picture)}
         <div class="headline" ?data-own=${source.hasControl} ?data-tall=${mayBreakRules}>
-          <div class="say">${titleLine(headline, this.#cancelEntries, t)} ${notesLine({ ...headline, could }, refusal, shownEvent, past)}</div>
-          <div class="chips">${this.#chips(picture, t)}${hasToolsInHeadline(picture) ? this.#switches : null}</div>
+          <div class="say">${titleLine(headline, this.#cancelEntries)} ${notesLine({ ...headline, could }, refusal, shownEvent, past)}</div>
+          <div class="chips">${this.#chips(picture)}${hasToolsInHeadline(picture) ? this.#switches : null}</div>
         </div>`,
       this.#shown,
     );
     const isPaused = source.state === "paused" && clock.position === "live";
-    const happened = event ? [`${event}.`] : isPaused ? [t("The cluster is paused.")] : [];
-    this.#speak([...happened, headlineText(headline, t), ...why].join(" "));
+    const happened = event ? [`${event}.`] : isPaused ? ["The cluster is paused."] : [];
+    this.#speak([...happened, headlineText(headline), ...why].join(" "));
   }
 
   /** Describes the run, unless it is the user's own cluster. */
-  #header(picture: PanelPicture, t: Translate): TemplateResult | null {
+  #header(picture: PanelPicture): TemplateResult | null {
     const { source } = picture;
     const { about, file, lesson, verdict, hasControl } = source;
-    if (file !== undefined) return savedRunHeader(source, file, t, this.#context);
-    if (about?.kind === "ownNodes") return ownNodesHeader(source, about, t, this.#context);
-    if (lesson !== undefined) return scenarioHeader(picture, lesson, t, this.#context);
-    if (verdict !== undefined) return recordingHeader(source, verdict, t, this.#context);
-    return hasControl ? simulationHeader(picture, t, this.#context) : null;
+    if (file !== undefined) return savedRunHeader(source, file, this.#context);
+    if (about?.kind === "ownNodes") return ownNodesHeader(source, about, this.#context);
+    if (lesson !== undefined) return scenarioHeader(picture, lesson, this.#context);
+    if (verdict !== undefined) return recordingHeader(source, verdict, this.#context);
+    return hasControl ? simulationHeader(picture, this.#context) : null;
   }
 
   #speak(text: string): void {
@@ -189,7 +179,7 @@ export class StatusView implements View {
     }, announceMillis);
   }
 
-  #chips(picture: PanelPicture, t: Translate): readonly TemplateResult[] {
+  #chips(picture: PanelPicture): readonly TemplateResult[] {
     const { source, findings } = picture;
     const certain = findings.filter(({ isHint }) => isHint !== true);
     const isLikely = certain.length === 0;
@@ -197,29 +187,29 @@ export class StatusView implements View {
     const count = counted.length;
     const [first] = counted;
     return [
-      ...(source.hasControl ? [] : [sourceChip(source, t)]),
+      ...(source.hasControl ? [] : [sourceChip(source)]),
       first === undefined
-        ? (this.#editedChip(source, t) ?? quietChip(picture, t))
-        : template`<button class="chip has-findings" title=${t("Go to the first finding")} @click=${() => this.#goTo(first)}>
+        ? (this.#editedChip(source) ?? quietChip(picture))
+        : template`<button class="chip has-findings" title=${"Go to the first finding"} @click=${() => this.#goTo(first)}>
             ${chipContent(
               "error",
               isLikely
                 ? count === 1
-                  ? t("1 hint")
-                  : t("{0} hints", count)
+                  ? "1 hint"
+                  : `${count} hints`
                 : count === 1
-                  ? t("1 finding")
-                  : t("{0} findings", count),
+                  ? "1 finding"
+                  : `${count} findings`,
             )}</button>`,
     ];
   }
 
-  #editedChip(source: PanelPicture["source"], t: Translate): TemplateResult | undefined {
+  #editedChip(source: PanelPicture["source"]): TemplateResult | undefined {
     const count = source.edited?.length ?? 0;
     if (count === 0) return undefined;
-    const text = count === 1 ? t("1 file differs") : t("{0} files differ", count);
+    const text = count === 1 ? "1 file differs" : `${count} files differ`;
     if (!isRunInProgress(source)) return chip("warning", text, "chip has-findings");
-    return template`<button class="chip has-findings" title=${t("Check {0}", source.edited?.join(", ") ?? "")}
+    return template`<button class="chip has-findings" title=${`Check ${source.edited?.join(", ") ?? ""}`}
       @click=${() => this.#context.send({ kind: "run", command: "checkCluster" })}
     >${chipContent("warning", text)}</button>`;
   }
@@ -245,43 +235,39 @@ function chip(icon: string, text: string, look = "chip"): TemplateResult {
 }
 
 /** Says that there is no finding. That is no good news while no node is known to have a term. */
-function quietChip({ source, nodes }: PanelPicture, t: Translate): TemplateResult {
+function quietChip({ source, nodes }: PanelPicture): TemplateResult {
   if (isOfOwnNodes(source) && nodes.every(({ currentTerm }) => currentTerm === 0)) {
-    return chip("question", t("nothing to check yet"));
+    return chip("question", "nothing to check yet");
   }
   // A guessed reading that fails its test shows no node.
-  if (isLogPlayback(source) && nodes.length === 0) return chip("question", t("nothing known"));
+  if (isLogPlayback(source) && nodes.length === 0) return chip("question", "nothing known");
   // The run says nothing about the files, which another program may have changed.
-  if (hasNodeFiles(source)) return chip("check", t("no rule broken"), "chip is-quiet");
+  if (hasNodeFiles(source)) return chip("check", "no rule broken", "chip is-quiet");
   // The result above may warn of something that breaks no rule.
   return chip(
     "check",
-    isLogPlayback(source) ? t("no broken rule seen") : t("no findings"),
+    isLogPlayback(source) ? "no broken rule seen" : "no findings",
     "chip is-quiet",
   );
 }
 
-function sourceChip(source: PanelPicture["source"], t: Translate): TemplateResult {
-  if (isLogPlayback(source)) return chip("output", t("From logs"));
-  if (source.file !== undefined) return chip("archive", t("Saved run"));
-  if (!source.isObserved) return chip("beaker", t("Simulated"));
-  return isRunInProgress(source) ? chip("record", t("Recording")) : chip("archive", t("Recorded"));
+function sourceChip(source: PanelPicture["source"]): TemplateResult {
+  if (isLogPlayback(source)) return chip("output", "From logs");
+  if (source.file !== undefined) return chip("archive", "Saved run");
+  if (!source.isObserved) return chip("beaker", "Simulated");
+  return isRunInProgress(source) ? chip("record", "Recording") : chip("archive", "Recorded");
 }
 
-function titleLine(
-  { title, term, waiting }: ClusterHeadline,
-  cancel: () => void,
-  t: Translate,
-): TemplateResult {
+function titleLine({ title, term, waiting }: ClusterHeadline, cancel: () => void): TemplateResult {
   if (waiting !== undefined) {
     return template`<div class="say-title has-waiting"><span class="waiting-cause">${title}</span>
       <span class="waiting-entries" id="waiting-entries" title=${waiting}>${waiting}</span>
-      <button class="tool is-button" aria-describedby="waiting-entries" @click=${cancel}>${t("Cancel")}</button></div>`;
+      <button class="tool is-button" aria-describedby="waiting-entries" @click=${cancel}>${"Cancel"}</button></div>`;
   }
   const end =
     term === undefined
       ? null
-      : template`<span class="term-chip" .style=${termColourStyle(term)}>${t("term {0}", term)}</span>`;
+      : template`<span class="term-chip" .style=${termColourStyle(term)}>${`term ${term}`}</span>`;
   return template`<div class="say-title">${title} ${end}</div>`;
 }
 
@@ -323,7 +309,6 @@ function inputsOf(model: PanelModel, picture: PanelPicture): readonly unknown[] 
   } = picture;
   const isSteady = source.hasControl && clock.position === "live" && findings.length === 0;
   if (!isSteady) return [model];
-  const ofPage = [model.strings, model.refusal];
   const ofRun = [source, members, runs, beat, event, reason, plan];
   const ofNodes = nodes.flatMap(
     ({
@@ -348,5 +333,5 @@ function inputsOf(model: PanelModel, picture: PanelPicture): readonly unknown[] 
       Object.values(configuration).join(" "),
     ],
   );
-  return [...ofPage, ...ofRun, cutLinks, disturbances, entryTally, replaced, ...ofNodes];
+  return [model.refusal, ...ofRun, cutLinks, disturbances, entryTally, replaced, ...ofNodes];
 }

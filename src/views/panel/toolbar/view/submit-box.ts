@@ -1,8 +1,7 @@
 import { commandOf, commandOfObject } from "../../../../cluster/index.ts";
 import type { NodeId } from "../../../../raft/index.ts";
 import { isolateTextBoxKeys } from "../../../frame/view/index.ts";
-import type { Translate } from "../../../wording/index.ts";
-import { entryProblemText, inEnglish } from "../../../wording/sentences/index.ts";
+import { entryProblemText } from "../../../wording/sentences/index.ts";
 import { html } from "../../drawing/view/html.ts";
 import { setAttributes, setText } from "../../drawing/view/svg.ts";
 import type { Send } from "../../drawing/view/view.ts";
@@ -18,7 +17,6 @@ export class SubmitBox {
   /** Says why the text cannot be submitted, until the user changes it or leaves the box. */
   readonly error = html("div", "submit-error");
   readonly #send: Send;
-  #t: Translate = inEnglish;
   #commands: readonly string[] = [];
   /** The user can submit again before this entry is in a log. The up arrow brings it back. */
   #submitted = "";
@@ -55,10 +53,9 @@ export class SubmitBox {
   }
 
   /** The proposal follows the end of the logs, also while the user looks at earlier entries. */
-  draw({ withdrawn }: PanelModel, picture: PanelPicture, t: Translate): void {
+  draw({ withdrawn }: PanelModel, picture: PanelPicture): void {
     const { logTable, clock, unstored, entryTally } = picture;
     const { first, last, commands } = logTable;
-    this.#t = t;
     if (unstored?.id !== this.#unstoredId && unstored?.command === this.#submittedCommand)
       this.#bringBack();
     this.#unstoredId = unstored?.id;
@@ -68,7 +65,7 @@ export class SubmitBox {
     if (clock.position === "live" && first + commands.length > last)
       // A lost entry is in no log. To propose it again would give two entries one name.
       this.#commands = [...commands, entryTally?.last?.command ?? ""];
-    setAttributes(this.element, { "aria-label": t("Entry to submit") });
+    setAttributes(this.element, { "aria-label": "Entry to submit" });
     this.#propose();
   }
 
@@ -79,7 +76,7 @@ export class SubmitBox {
     const parsed = isObject ? commandOfObject(text) : commandOf(text);
     if (parsed.kind !== "command") {
       this.element.focus();
-      return this.#showError(entryProblemText(parsed, text, this.#t));
+      return this.#showError(entryProblemText(parsed, text));
     }
     this.#send({
       kind: "run",

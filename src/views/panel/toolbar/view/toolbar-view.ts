@@ -1,5 +1,4 @@
 import { html as template, nothing, render, type TemplateResult } from "lit";
-import { createTranslator, type Translate } from "../../../wording/index.ts";
 import { momentTime } from "../../cluster/moment-time.ts";
 import { nodeMenuContext } from "../../cluster/node-status.ts";
 import { breakpoints, maxRunChipWidth, maxTargetNameWidth } from "../../drawing/sizes.ts";
@@ -90,19 +89,18 @@ export class ToolbarView implements View {
       this.#model = model;
       this.#drawTools();
     }
-    if (hasClock(model)) this.#drawClock(picture, time, createTranslator(model.strings));
+    if (hasClock(model)) this.#drawClock(picture, time);
   }
 
   #drawTools(): void {
     if (this.#model?.picture == null) return;
     const model = this.#model;
-    const { selection, strings, showsDetails } = model;
+    const { selection, showsDetails } = model;
     const { picture } = this.#model;
-    const t = createTranslator(strings);
-    this.#submitBox.draw(model, picture, t);
-    const selected = selectionTools(selection, picture, t);
-    const tools = toolsOf(picture, selection, selected, t);
-    const back = backAction(picture, t);
+    this.#submitBox.draw(model, picture);
+    const selected = selectionTools(selection, picture);
+    const tools = toolsOf(picture, selection, selected);
+    const back = backAction(picture);
     const { runs, source } = picture;
     const isInHeadline = hasToolsInHeadline(picture);
     const state = [this.#width, showsDetails, selection?.kind, hasClock(model), isInHeadline];
@@ -119,7 +117,7 @@ export class ToolbarView implements View {
     this.#drawn = key;
     const focused = [this.element, this.player].map((bar) => bar.querySelector(":focus"));
     const focusedDetails = this.switches.querySelector(".tool.details:focus");
-    const chip = runChip(picture, t, this.#context.send);
+    const chip = runChip(picture, this.#context.send);
     const hasDetailsButton = this.#width >= minWidthForDetails(chip);
     const measure = { width: this.#width, textWidth: labelWidth };
     // Heal has its room while the network is whole, too. Otherwise a fault would push a button away. A tiny panel
@@ -132,11 +130,11 @@ export class ToolbarView implements View {
       selected === undefined
         ? 0
         : Math.min(maxTargetNameWidth, textWidth(selected.name, fonts.boldLabel)) + 14,
-      hasRoomForHeal ? buttonWidth(t("Heal"), measure) : 0,
+      hasRoomForHeal ? buttonWidth("Heal", measure) : 0,
       back === undefined ? 0 : buttonWidth(back.longestText, measure) + 16,
       isInHeadline ? 0 : menuButtonWidth + (chip === undefined ? 0 : maxRunChipWidth),
       isInHeadline || switchedBack === undefined ? 0 : buttonWidth(switchedBack.label, measure),
-      isInHeadline || !hasDetailsButton ? 0 : buttonWidth(t("Details"), measure),
+      isInHeadline || !hasDetailsButton ? 0 : buttonWidth("Details", measure),
     ];
     const takenWidth = widths.reduce((sum, width) => sum + width);
     const hasActionsBand = tools.cluster.length > 0 || !isInHeadline;
@@ -149,9 +147,9 @@ export class ToolbarView implements View {
       showsDetails,
       branch,
     });
-    this.#drawSwitches(layout, { chip, wayBack: switchedBack, hasDetailsButton }, t);
-    this.#drawActions(layout, tools, { selected, back, isInHeadline }, t);
-    this.#drawPlayer(layout, tools, t);
+    this.#drawSwitches(layout, { chip, wayBack: switchedBack, hasDetailsButton });
+    this.#drawActions(layout, tools, { selected, back, isInHeadline });
+    this.#drawPlayer(layout, tools);
     // Heal and Return to Live leave when they have done their job.
     const [action, step] = focused;
     if (action?.isConnected === false) this.#toolsIn(this.element).at(-1)?.focus();
@@ -167,12 +165,11 @@ export class ToolbarView implements View {
       readonly back: BackAction | undefined;
       readonly isInHeadline: boolean;
     },
-    t: Translate,
   ): void {
     const { selected, back, isInHeadline } = parts;
     const hasBox = client[0]?.command === "submitEntry";
-    const more = template`<button class="tool is-button" aria-haspopup="menu" @click=${() => this.#menu.open()}>${t("More…")}</button>`;
-    this.element.ariaLabel = t("Cluster");
+    const more = template`<button class="tool is-button" aria-haspopup="menu" @click=${() => this.#menu.open()}>${"More…"}</button>`;
+    this.element.ariaLabel = "Cluster";
     render(
       template`<div class="client" ?hidden=${client.length === 0}>
           ${hasBox ? this.#submitBox.element : nothing}${client.map((tool) => toolButton(tool, this.#run))}
@@ -181,9 +178,9 @@ export class ToolbarView implements View {
         <div class="targets">
           ${this.#options.groupBar}
           <span class="target-tools">
-            ${selected === undefined ? nothing : this.#nameButton(selected.name, t)}
+            ${selected === undefined ? nothing : this.#nameButton(selected.name)}
             ${actions.map((tool) => toolButton(tool, this.#run))}
-            ${selected?.node === undefined ? (hasMoreActions ? more : nothing) : nodeMenuButton(selected.node, t)}
+            ${selected?.node === undefined ? (hasMoreActions ? more : nothing) : nodeMenuButton(selected.node)}
             ${restart.map((tool) => toolButton(tool, this.#run))}
           </span>
           ${heal === undefined ? nothing : toolButton({ ...heal, label: heal.title }, this.#run)}
@@ -194,7 +191,7 @@ export class ToolbarView implements View {
     );
   }
 
-  #drawPlayer({ player }: ToolbarLayout, { time }: Tools, t: Translate): void {
+  #drawPlayer({ player }: ToolbarLayout, { time }: Tools): void {
     if (this.#model?.picture == null) return;
     const goLive = time.find(({ command, isEnabled }) => command === "goLive" && isEnabled);
     const { send } = this.#context;
@@ -203,9 +200,8 @@ export class ToolbarView implements View {
       width: this.#width,
       run: this.#run,
       send,
-      t,
     });
-    this.player.ariaLabel = t("Time");
+    this.player.ariaLabel = "Time";
     render(
       template`<span class="tools">${player.map((tool) => toolButton(tool, this.#run))}</span>
         <span class="clock mono">${hasClock(this.#model) ? [this.#now, this.#position] : nothing}</span>
@@ -221,7 +217,6 @@ export class ToolbarView implements View {
       readonly wayBack: SourceInfo["wayBack"];
       readonly hasDetailsButton: boolean;
     },
-    t: Translate,
   ): void {
     const { chip, wayBack, hasDetailsButton } = parts;
     const { showsDetails = false, selection } = this.#model ?? {};
@@ -234,15 +229,15 @@ export class ToolbarView implements View {
     const switches = [
       ...(hasDetailsButton && !isTight
         ? []
-        : [checkItem("details", t("Details"), showsDetails, toggleDetails)]),
+        : [checkItem("details", "Details", showsDetails, toggleDetails)]),
       ...(showsDetails || hasRules
-        ? [checkItem("rules-item", t("Rules of Figure 2"), hasRules, toggleRules)]
+        ? [checkItem("rules-item", "Rules of Figure 2", hasRules, toggleRules)]
         : []),
     ];
     const groups = menu.map((group) => group.map((tool) => menuItem(tool, this.#run)));
-    this.#menu.button.ariaLabel = t("More Actions…");
+    this.#menu.button.ariaLabel = "More Actions…";
     this.#menu.draw(
-      t("More Actions…"),
+      "More Actions…",
       toolIcon("ellipsis"),
       [...groups, switches].filter(({ length }) => length > 0),
     );
@@ -250,13 +245,13 @@ export class ToolbarView implements View {
       this.#runs.button.classList.toggle("is-marked", chip.isMarked);
       this.#runs.button.classList.toggle("is-icon", isTight);
       const label = template`${chipContent(chip.icon, chip.name)}${toolIcon("chevron-down")}`;
-      this.#runs.draw(t("Runs"), label, chip.groups);
+      this.#runs.draw("Runs", label, chip.groups);
       if (isTight) this.#runs.button.title = chip.name;
     }
-    this.switches.ariaLabel = t("View");
+    this.switches.ariaLabel = "View";
     const details = template`<button class="tool details" aria-pressed=${String(showsDetails)}
-      title=${t("Show messages, timers and indexes")} @click=${toggleDetails}>${t("Details")}</button>`;
-    const back = wayBack && wayBackButton(wayBack, wayBack.label, this.#context.send, t);
+      title=${"Show messages, timers and indexes"} @click=${toggleDetails}>${"Details"}</button>`;
+    const back = wayBack && wayBackButton(wayBack, wayBack.label, this.#context.send);
     render(
       template`${back}${chip === undefined ? nothing : this.#runs.element}${hasDetailsButton ? details : nothing}${this.#menu.element}`,
       this.switches,
@@ -264,14 +259,14 @@ export class ToolbarView implements View {
   }
 
   /** The time, and the number of the event. If time stands still, it is exact to the millisecond. */
-  #drawClock({ source, clock }: PanelPicture, time: number, t: Translate): void {
+  #drawClock({ source, clock }: PanelPicture, time: number): void {
     setText(this.#now, momentTime(source, time, clock.runs ? 100 : 1));
-    setText(this.#position, t(" · event {0} of {1}", clock.seq, clock.count));
+    setText(this.#position, ` · event ${clock.seq} of ${clock.count}`);
   }
 
   /** Names the selection, and ends it. The keyboard has Escape for that. */
-  #nameButton(name: string, t: Translate): TemplateResult {
-    return template`<button class="target-name" tabindex="-1" title=${t("Deselect {0} (Escape)", name)}
+  #nameButton(name: string): TemplateResult {
+    return template`<button class="target-name" tabindex="-1" title=${`Deselect ${name} (Escape)`}
       @click=${() => this.#context.select(null)}><b>${name}</b></button>`;
   }
 
@@ -332,7 +327,7 @@ function checkItem(look: string, text: string, isOn: boolean, toggle: () => void
 }
 
 /** Opens the same menu as a right click on the node. */
-function nodeMenuButton(node: NodePicture, t: Translate): TemplateResult {
+function nodeMenuButton(node: NodePicture): TemplateResult {
   const open = (event: Event) => {
     const button = event.currentTarget;
     if (!(button instanceof Element)) return;
@@ -341,7 +336,7 @@ function nodeMenuButton(node: NodePicture, t: Translate): TemplateResult {
     button.dispatchEvent(new MouseEvent("contextmenu", { bubbles: true, clientX, clientY }));
   };
   return template`<button class="tool is-button node-menu" aria-haspopup="menu"
-    data-vscode-context=${nodeMenuContext(node)} @click=${open}>${t("More…")}</button>`;
+    data-vscode-context=${nodeMenuContext(node)} @click=${open}>${"More…"}</button>`;
 }
 
 function hasClock({ showsDetails, picture }: PanelModel): boolean {

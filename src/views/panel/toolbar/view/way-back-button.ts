@@ -1,5 +1,4 @@
 import { html, type TemplateResult } from "lit";
-import type { Translate } from "../../../wording/index.ts";
 import type { Send } from "../../drawing/view/view.ts";
 import type { SourceInfo } from "../../protocol/protocol.ts";
 
@@ -8,7 +7,6 @@ export function wayBackButton(
   { id, label, isOwnCluster }: NonNullable<SourceInfo["wayBack"]>,
   content: TemplateResult | string,
   send: Send,
-  t: Translate,
 ): TemplateResult {
   const goBack = () => {
     send({ kind: "showRun", id });
@@ -17,7 +15,7 @@ export function wayBackButton(
   return html`<button
     class="tool is-button is-primary way-back"
     aria-label=${label}
-    title=${t("{0}. This run stays open.", label)}
+    title=${`${label}. This run stays open.`}
     @click=${goBack}
   >
     ${content}

@@ -14,7 +14,6 @@ import {
 import type { NodeStep } from "../../../../trace/index.ts";
 import { sectionOfRule } from "../section-of-rule.ts";
 import { formatEntryIndexRange } from "../short/phrases.ts";
-import { inEnglish } from "../../sentences/index.ts";
 
 // The types and the phrases that all files of this folder use.
 
@@ -61,7 +60,7 @@ export function logEndPhrase(index: LogIndex, term: Term): string {
 }
 
 export function indexesText(first: LogIndex, last: LogIndex): string {
-  return formatEntryIndexRange(first, last, inEnglish);
+  return formatEntryIndexRange(first, last);
 }
 
 export function millisText(millis: Millis): string {

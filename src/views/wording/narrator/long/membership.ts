@@ -18,7 +18,6 @@ import {
   type Explanation,
 } from "./explanation.ts";
 import type { NodeStep } from "../../../../trace/index.ts";
-import { inEnglish } from "../../sentences/index.ts";
 import { joinWithAnd } from "../../index.ts";
 
 // Explains each step of a change of the members, and why a step is refused (§6).
@@ -137,5 +136,5 @@ function explainEnd({ before, after }: NodeStep): readonly Explanation[] {
 }
 
 function listed(nodes: readonly NodeId[]): string {
-  return nodes.length === 0 ? "nobody" : joinWithAnd(nodes, inEnglish);
+  return nodes.length === 0 ? "nobody" : joinWithAnd(nodes);
 }

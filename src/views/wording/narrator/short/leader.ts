@@ -10,7 +10,7 @@ import {
   type LogIndex,
   type RaftState,
 } from "../../../../raft/index.ts";
-import { joinWithAnd, type Translate } from "../../index.ts";
+import { joinWithAnd } from "../../index.ts";
 import {
   commitReasonOf,
   findNewAcknowledgement,
@@ -39,121 +39,79 @@ import {
 export function appendReplyRemarks(
   step: BoardStep,
   { from, outcome }: MessageOfKind<"AppendEntriesReply">,
-  t: Translate,
 ): readonly Remark[] {
   const { before, after } = step;
   const [node, peer] = [nodeName(before.id), nodeName(from)];
   if (before.role.kind !== "leader") {
-    return [minorRemark(t("Nothing changes: {0} is not the leader.", node), "§5.3")];
+    return [minorRemark(`Nothing changes: ${node} is not the leader.`, "§5.3")];
   }
   const [sent] = entriesSent(step);
-  const range = sent && formatOwnRange(step, sent.first, sent.last, t);
+  const range = sent && formatOwnRange(step, sent.first, sent.last);
   if (!outcome.success) {
     return range === undefined
-      ? [
-          minorRemark(
-            t("{0} treats the rejection as outdated, and sends nothing new.", node),
-            "§5.3",
-          ),
-        ]
-      : [remark(t("{0} goes back in its log, and sends {1} to {2}.", node, range, peer), "§5.3")];
+      ? [minorRemark(`${node} treats the rejection as outdated, and sends nothing new.`, "§5.3")]
+      : [remark(`${node} goes back in its log, and sends ${range} to ${peer}.`, "§5.3")];
   }
   const more =
-    range === undefined ? [] : [minorRemark(t("{0} sends {1} to {2}.", node, range, peer), "§5.3")];
-  if (after.commitIndex > before.commitIndex) return [...leaderCommitRemarks(step, t), ...more];
-  if (findNewAcknowledgement(step)) return [countRemark(step, outcome.matchIndex, t), ...more];
-  return more.length > 0
-    ? more
-    : [minorRemark(t("{0} hears that {1} follows it.", node, peer), "§5.2")];
+    range === undefined ? [] : [minorRemark(`${node} sends ${range} to ${peer}.`, "§5.3")];
+  if (after.commitIndex > before.commitIndex) return [...leaderCommitRemarks(step), ...more];
+  if (findNewAcknowledgement(step)) return [countRemark(step, outcome.matchIndex), ...more];
+  return more.length > 0 ? more : [minorRemark(`${node} hears that ${peer} follows it.`, "§5.2")];
 }
 
 /** Why the leader commits nothing, although it has learnt of another copy of this entry. */
-function countRemark(step: BoardStep, index: LogIndex, t: Translate): Remark {
+function countRemark(step: BoardStep, index: LogIndex): Remark {
   const { after: leader } = step;
-  const [node, entry] = [nodeName(leader.id), formatOwnRange(step, index, index, t)];
+  const [node, entry] = [nodeName(leader.id), formatOwnRange(step, index, index)];
   const copies = knownReplicas(step, index);
   const { count, all } = countsOf(copies);
   if (index <= leader.commitIndex) {
     return minorRemark(
-      t("{0} counts {1} copies of {2}, which is already committed.", node, count, entry),
+      `${node} counts ${count} copies of ${entry}, which is already committed.`,
       "§5.3",
     );
   }
   if (!copies.isMajority) {
-    const text = t(
-      "{0} has counted {1} on {2} of {3} nodes. A majority is {4}.",
-      node,
-      entry,
-      count,
-      all,
-      majorityOf(all),
-    );
+    const text = `${node} has counted ${entry} on ${count} of ${all} nodes. A majority is ${majorityOf(all)}.`;
     return minorRemark(text, "§5.3");
   }
-  const text = t(
-    "Entry {0} is on {1} of {2} nodes, but {3} does not commit it: it is from term {4}, and {3} leads term {5}.",
-    index,
-    count,
-    all,
-    node,
-    copies.term,
-    leader.currentTerm,
-  );
+  const text = `Entry ${index} is on ${count} of ${all} nodes, but ${node} does not commit it: it is from term ${copies.term}, and ${node} leads term ${leader.currentTerm}.`;
   return keyRemark(text, "§5.4.2");
 }
 
-function formatOwnRange({ after, logs }: BoardStep, first: LogIndex, last: LogIndex, t: Translate) {
-  return formatUnambiguousRange({ log: after.log, others: logs }, first, last, t);
+function formatOwnRange({ after, logs }: BoardStep, first: LogIndex, last: LogIndex) {
+  return formatUnambiguousRange({ log: after.log, others: logs }, first, last);
 }
 
-export function leaderCommitRemarks(step: BoardStep, t: Translate): readonly Remark[] {
+export function leaderCommitRemarks(step: BoardStep): readonly Remark[] {
   const reason = commitReasonOf(step);
   if (reason?.kind !== "committed") return [];
   const { first, copies, hasEarlierTerms } = reason;
   const { index, term } = copies;
   const { after, logs } = step;
   const { id, log, currentTerm } = after;
-  const [node, range] = [nodeName(id), formatOwnRange(step, first, index, t)];
+  const [node, range] = [nodeName(id), formatOwnRange(step, first, index)];
   const { count, all } = countsOf(copies);
   if (!copies.isMajority) {
-    const text = t(
-      "{0} commits {1}, although it has counted only {2} of {3} nodes.",
-      node,
-      range,
-      count,
-      all,
-    );
-    return [ignoredRuleRemark(text, "majority-commits", t)];
+    const text = `${node} commits ${range}, although it has counted only ${count} of ${all} nodes.`;
+    return [ignoredRuleRemark(text, "majority-commits")];
   }
   if (term !== currentTerm) {
-    const text = t(
-      "{0} commits entry {1} by counting its copies, although it is from term {2} and {0} leads term {3}.",
-      node,
-      index,
-      term,
-      currentTerm,
-    );
-    return [ignoredRuleRemark(text, "own-term-commits", t)];
+    const text = `${node} commits entry ${index} by counting its copies, although it is from term ${term} and ${node} leads term ${currentTerm}.`;
+    return [ignoredRuleRemark(text, "own-term-commits")];
   }
   const entry = entryAt(log, index);
   const holders = logs
     .flatMap((each) => entryAt(each, index) ?? [])
     .filter((own) => entry && sameEntry(own, entry)).length;
   if (entry !== undefined && holders < count && after.ignoring.length > 0) {
-    const text = t(
-      "{0} commits {1}. It has counted {2} of {3} nodes, but the entry is on only {4}.",
-      node,
-      formatEntryWithIndex({ index, entry }, t),
-      count,
-      all,
-      holders,
-    );
+    const text = `${node} commits ${formatEntryWithIndex({ index, entry })}. It has counted ${count} of ${all} nodes, but the entry is on only ${holders}.`;
     return [keyRemark(text, "§5.3")];
   }
-  const newest = formatOwnRange(step, index, index, t);
-  const text = t("{0} commits {1}: it is on {2} of {3} nodes.", node, newest, count, all);
+  const newest = formatOwnRange(step, index, index);
+  const text = `${node} commits ${newest}: it is on ${count} of ${all} nodes.`;
   if (index === first) return [keyRemark(text, "§5.3")];
-  const withEarlier = t("{0} That commits all entries before it, too.", text);
+  const withEarlier = `${text} That commits all entries before it, too.`;
   return [keyRemark(withEarlier, hasEarlierTerms ? "§5.4.2" : "§5.3")];
 }
 
@@ -171,10 +129,10 @@ function entriesSent({ effects }: BoardStep) {
   });
 }
 
-export function heartbeatRemarks(step: BoardStep, t: Translate): readonly Remark[] {
+export function heartbeatRemarks(step: BoardStep): readonly Remark[] {
   const { id, currentTerm } = step.before;
   const announced = minorRemark(
-    t("{0} tells the others that it leads term {1}.", nodeName(id), currentTerm),
+    `${nodeName(id)} tells the others that it leads term ${currentTerm}.`,
     "§5.2",
   );
   const names = entriesSent(step).map(({ to }) => nodeName(to));
@@ -182,7 +140,7 @@ export function heartbeatRemarks(step: BoardStep, t: Translate): readonly Remark
   return [
     announced,
     minorRemark(
-      t("{0} also sends the entries that {1} may lack.", nodeName(id), joinWithAnd(names, t)),
+      `${nodeName(id)} also sends the entries that ${joinWithAnd(names)} may lack.`,
       "§5.3",
     ),
   ];
@@ -191,28 +149,21 @@ export function heartbeatRemarks(step: BoardStep, t: Translate): readonly Remark
 export function proposalRemarks(
   { before, after }: BoardStep,
   commands: readonly Command[],
-  t: Translate,
 ): readonly Remark[] {
   const node = nodeName(after.id);
-  if (after.role.kind !== "leader")
-    return [remark(t("{0} refuses: it is not the leader.", node), "§8")];
-  const range = formatEntryIndexRange(lastIndex(before.log) + 1, lastIndex(after.log), t);
+  if (after.role.kind !== "leader") return [remark(`${node} refuses: it is not the leader.`, "§8")];
+  const range = formatEntryIndexRange(lastIndex(before.log) + 1, lastIndex(after.log));
   const appended = commands.some((command) => isInLog(command, before))
     ? ignoredRuleRemark(
-        t("{0} appends the retry as {1}, although its log has the command already.", node, range),
+        `${node} appends the retry as ${range}, although its log has the command already.`,
         "repeated-once",
-        t,
       )
-    : remark(t("{0} appends the command as {1}.", node, range), "§5.3");
+    : remark(`${node} appends the command as ${range}.`, "§5.3");
   const names = after.role.progress
     .filter(({ isProbing }) => isProbing)
     .map(({ peer }) => nodeName(peer));
   if (names.length === 0) return [appended];
-  const text = t(
-    "{0} has not sent it to {1} yet: it waits for a reply, or for its next heartbeat. This is a choice of our implementation, not a rule of Raft.",
-    node,
-    joinWithAnd(names, t),
-  );
+  const text = `${node} has not sent it to ${joinWithAnd(names)} yet: it waits for a reply, or for its next heartbeat. This is a choice of our implementation, not a rule of Raft.`;
   return [appended, minorRemark(text, "")];
 }
 
@@ -224,38 +175,28 @@ function isInLog({ session }: Command, { log }: RaftState): boolean {
 }
 
 /** Says why a leader lets a read wait, or which check it skips. This can follow any input. */
-export function readRemarks(
-  { before, input, after, effects }: BoardStep,
-  t: Translate,
-): readonly Remark[] {
+export function readRemarks({ before, input, after, effects }: BoardStep): readonly Remark[] {
   if (after.role.kind !== "leader") return [];
   const { log, commitIndex, currentTerm } = after;
   const node = nodeName(after.id);
   const isInformed = termAt(log, commitIndex) === currentTerm;
   if (effects.some(({ kind }) => kind === "readReady")) {
-    const unasked = t("{0} answers the read without asking whether it is still the leader.", node);
-    const early = t("{0} answers the read before it has committed an entry of its own term.", node);
-    const confirmed = t("A majority has confirmed that {0} is still the leader.", node);
+    const unasked = `${node} answers the read without asking whether it is still the leader.`;
+    const early = `${node} answers the read before it has committed an entry of its own term.`;
+    const confirmed = `A majority has confirmed that ${node} is still the leader.`;
     return [
       ignores(after, "reads-confirm-the-leader")
-        ? ignoredRuleRemark(unasked, "reads-confirm-the-leader", t)
+        ? ignoredRuleRemark(unasked, "reads-confirm-the-leader")
         : remark(confirmed, "§8"),
-      ...(isInformed ? [] : [ignoredRuleRemark(early, "reads-wait-for-own-term", t)]),
+      ...(isInformed ? [] : [ignoredRuleRemark(early, "reads-wait-for-own-term")]),
     ];
   }
   const isUnplaced = ({ role }: RaftState): boolean =>
     role.kind === "leader" && role.reading.pending.some(({ index }) => index === null);
   if (isUnplaced(after)) {
-    const text = t(
-      "{0} delays the read until it has committed an entry of term {1}.",
-      node,
-      currentTerm,
-    );
+    const text = `${node} delays the read until it has committed an entry of term ${currentTerm}.`;
     return input.kind === "read" ? [remark(text, "§8")] : [];
   }
-  const text = t(
-    "Before {0} answers the read, a majority must confirm that it is still the leader.",
-    node,
-  );
+  const text = `Before ${node} answers the read, a majority must confirm that it is still the leader.`;
   return input.kind === "read" || isUnplaced(before) ? [remark(text, "§8")] : [];
 }

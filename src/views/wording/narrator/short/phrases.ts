@@ -7,7 +7,6 @@ import {
   type LogIndex,
   type NodeId,
 } from "../../../../raft/index.ts";
-import type { Translate } from "../../index.ts";
 
 // The parts of sentences about a board.
 
@@ -31,25 +30,21 @@ export function formatShortEntry(entry: Entry, index: LogIndex): string {
 }
 
 /** `entry 2`, `entries 2 and 3` or `entries 2 to 5` */
-export function formatEntryIndexRange(first: LogIndex, last: LogIndex, t: Translate): string {
-  if (first === last) return t("entry {0}", first);
-  if (first + 1 === last) return t("entries {0} and {1}", first, last);
-  return t("entries {0} to {1}", first, last);
+export function formatEntryIndexRange(first: LogIndex, last: LogIndex): string {
+  if (first === last) return `entry ${first}`;
+  if (first + 1 === last) return `entries ${first} and ${last}`;
+  return `entries ${first} to ${last}`;
 }
 
 /** `entry 2 of term 1`, or `entries 2 to 5 of terms 1 to 3`. There is at least one entry. */
-export function formatRangeWithTerms(
-  first: LogIndex,
-  entries: readonly Entry[],
-  t: Translate,
-): string {
-  const range = formatEntryIndexRange(first, first + entries.length - 1, t);
+export function formatRangeWithTerms(first: LogIndex, entries: readonly Entry[]): string {
+  const range = formatEntryIndexRange(first, first + entries.length - 1);
   const terms = entries.map(({ term }) => term);
   const [oldest, newest] = [Math.min(...terms), Math.max(...terms)];
-  if (oldest === newest) return t("{0} of term {1}", range, oldest);
+  if (oldest === newest) return `${range} of term ${oldest}`;
   return new Set(terms).size === 2
-    ? t("{0} of terms {1} and {2}", range, oldest, newest)
-    : t("{0} of terms {1} to {2}", range, oldest, newest);
+    ? `${range} of terms ${oldest} and ${newest}`
+    : `${range} of terms ${oldest} to ${newest}`;
 }
 
 /** Names entries of `log`, with their terms if one of the `others` has another term at such an index. */
@@ -57,29 +52,29 @@ export function formatUnambiguousRange(
   { log, others }: { readonly log: Log; readonly others: readonly Log[] },
   first: LogIndex,
   last: LogIndex,
-  t: Translate,
 ): string {
   const entries = slice(log, first, last);
   const isContested = entries.some(({ term }, at) =>
     others.some((other) => (termAt(other, first + at) ?? term) !== term),
   );
-  return isContested
-    ? formatRangeWithTerms(first, entries, t)
-    : formatEntryIndexRange(first, last, t);
+  return isContested ? formatRangeWithTerms(first, entries) : formatEntryIndexRange(first, last);
 }
 
 /** `entry 2 of term 1 (x=1)`; without the brackets if the entry has no client's command. */
-export function formatEntryWithIndex(
-  { index, entry }: { readonly index: LogIndex; readonly entry: Entry },
-  t: Translate,
-): string {
-  const entryName = formatRangeWithTerms(index, [entry], t);
+export function formatEntryWithIndex({
+  index,
+  entry,
+}: {
+  readonly index: LogIndex;
+  readonly entry: Entry;
+}): string {
+  const entryName = formatRangeWithTerms(index, [entry]);
   const command = entry.kind === "command" ? formatShortEntry(entry, index) : "";
   return command === "" ? entryName : `${entryName} (${command})`;
 }
 
 /** What a read has returned: `x is 1`. */
-export function formatReadResult(name: string, value: string | null, t: Translate): string {
-  if (value === null) return t("{0} is not set", name);
-  return t("{0} is {1}", name, valueText(value, maxCommandChars));
+export function formatReadResult(name: string, value: string | null): string {
+  if (value === null) return `${name} is not set`;
+  return `${name} is ${valueText(value, maxCommandChars)}`;
 }

@@ -1,5 +1,5 @@
 import type { Effect, Log, RuleId } from "../../../../raft/index.ts";
-import type { CitedSentence, Translate } from "../../index.ts";
+import type { CitedSentence } from "../../index.ts";
 import type { NodeStep } from "../../../../trace/index.ts";
 import { sectionOfRule } from "../section-of-rule.ts";
 
@@ -32,9 +32,9 @@ export function keyRemark(text: string, section: string): Remark {
 }
 
 /** Something that happened only because the nodes leave out this rule. */
-export function ignoredRuleRemark(text: string, rule: RuleId, t: Translate): Remark {
+export function ignoredRuleRemark(text: string, rule: RuleId): Remark {
   return {
-    text: t("{0} Raft forbids this, but the rule is left out.", text),
+    text: `${text} Raft forbids this, but the rule is left out.`,
     section: sectionOfRule(rule),
     weight: 3,
     broken: rule,

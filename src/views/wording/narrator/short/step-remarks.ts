@@ -1,5 +1,4 @@
 import type { Message } from "../../../../raft/index.ts";
-import type { Translate } from "../../index.ts";
 import { termReasonOf } from "../../../../trace/index.ts";
 import { followerRemarks } from "./entries.ts";
 import {
@@ -21,78 +20,62 @@ import {
 import { tallyRemarks, voteReplyRemarks, voteRequestRemarks } from "./votes.ts";
 
 /** Says in short sentences what a node did in a step. A game has no snapshots and no changes of its members. */
-export function stepRemarks(step: BoardStep, t: Translate): readonly Remark[] {
-  return [...inputRemarks(step, t), ...readRemarks(step, t)];
+export function stepRemarks(step: BoardStep): readonly Remark[] {
+  return [...inputRemarks(step), ...readRemarks(step)];
 }
 
-function inputRemarks(step: BoardStep, t: Translate): readonly Remark[] {
+function inputRemarks(step: BoardStep): readonly Remark[] {
   const { before, input, after } = step;
   switch (input.kind) {
     case "receive":
-      return messageRemarks(step, input.message, t);
+      return messageRemarks(step, input.message);
     case "timeOut": {
-      const text = t(
-        "{0} becomes a candidate in term {1} and votes for itself.",
-        nodeName(after.id),
-        after.currentTerm,
-      );
+      const text = `${nodeName(after.id)} becomes a candidate in term ${after.currentTerm} and votes for itself.`;
       return [remark(text, "§5.2")];
     }
     case "wake":
-      return heartbeatRemarks(step, t);
+      return heartbeatRemarks(step);
     case "propose":
-      return proposalRemarks(step, input.commands, t);
+      return proposalRemarks(step, input.commands);
     case "saved":
       // A candidate counts its own vote only now, so this can be the vote that elects it.
       return before.role.kind === "candidate" && after.role.kind === "leader"
-        ? tallyRemarks(step, t)
-        : leaderCommitRemarks(step, t);
+        ? tallyRemarks(step)
+        : leaderCommitRemarks(step);
     default:
       return [];
   }
 }
 
-function messageRemarks(step: BoardStep, message: Message, t: Translate): readonly Remark[] {
+function messageRemarks(step: BoardStep, message: Message): readonly Remark[] {
   const { id, currentTerm, role } = step.before;
   const [node, term] = [nodeName(id), message.term];
   const reason = termReasonOf(step, message);
   if (reason === "notAdopted") {
-    const text = t(
-      "{0} ignores the message from term {1}, and stays in term {2}.",
-      node,
-      term,
-      currentTerm,
-    );
-    return [ignoredRuleRemark(text, "newer-terms-are-adopted", t)];
+    const text = `${node} ignores the message from term ${term}, and stays in term ${currentTerm}.`;
+    return [ignoredRuleRemark(text, "newer-terms-are-adopted")];
   }
   const changed: Remark[] = [];
   if (reason === "adopted" && role.kind === "leader") {
-    changed.push(keyRemark(t("{0} learns of term {1} and steps down.", node, term), "§5.1"));
+    changed.push(keyRemark(`${node} learns of term ${term} and steps down.`, "§5.1"));
   } else if (reason === "adopted" && role.kind === "candidate") {
-    changed.push(
-      remark(t("{0} learns of term {1} and gives up its election.", node, term), "§5.1"),
-    );
+    changed.push(remark(`${node} learns of term ${term} and gives up its election.`, "§5.1"));
   }
-  if (message.kind === "RequestVote") return [...changed, ...voteRequestRemarks(step, message, t)];
-  if (message.kind === "AppendEntries") return [...changed, ...followerRemarks(step, message, t)];
+  if (message.kind === "RequestVote") return [...changed, ...voteRequestRemarks(step, message)];
+  if (message.kind === "AppendEntries") return [...changed, ...followerRemarks(step, message)];
   if (reason === "adopted") {
     return changed.length > 0
       ? changed
-      : [minorRemark(t("{0} moves on to term {1}.", node, term), "§5.1")];
+      : [minorRemark(`${node} moves on to term ${term}.`, "§5.1")];
   }
   if (reason === "older") {
     return [
       minorRemark(
-        t(
-          "{0} ignores the message: it is from term {1}, and {0} is already in term {2}.",
-          node,
-          term,
-          currentTerm,
-        ),
+        `${node} ignores the message: it is from term ${term}, and ${node} is already in term ${currentTerm}.`,
         "§5.1",
       ),
     ];
   }
-  if (message.kind === "RequestVoteReply") return voteReplyRemarks(step, message, t);
-  return message.kind === "AppendEntriesReply" ? appendReplyRemarks(step, message, t) : [];
+  if (message.kind === "RequestVoteReply") return voteReplyRemarks(step, message);
+  return message.kind === "AppendEntriesReply" ? appendReplyRemarks(step, message) : [];
 }

@@ -7,7 +7,6 @@ import {
   unreachable,
   type RaftState,
 } from "../../../../raft/index.ts";
-import type { Translate } from "../../index.ts";
 import {
   compareVoterLog,
   voteReasonOf,
@@ -30,128 +29,89 @@ import {
 
 type VoteRequest = MessageOfKind<"RequestVote">;
 
-export function voteRequestRemarks(
-  { before }: BoardStep,
-  request: VoteRequest,
-  t: Translate,
-): readonly Remark[] {
+export function voteRequestRemarks({ before }: BoardStep, request: VoteRequest): readonly Remark[] {
   const [node, candidate] = [nodeName(before.id), nodeName(request.from)];
   const reason = voteReasonOf(before, request);
-  const describe = (objection: VoteObjection) => formatObjection(objection, before, request, t);
+  const describe = (objection: VoteObjection) => formatObjection(objection, before, request);
   if (reason.kind === "refused") {
     const [first] = reason.objections;
-    return [remark(t("{0} refuses: {1}.", node, describe(first)), sectionOfRule(first.kind))];
+    return [remark(`${node} refuses: ${describe(first)}.`, sectionOfRule(first.kind))];
   }
   if (reason.despite.length > 0) {
     return reason.despite.map((each) => {
-      const text = t("{0} votes for {1}, although {2}.", node, candidate, describe(each));
-      return ignoredRuleRemark(text, each.kind, t);
+      const text = `${node} votes for ${candidate}, although ${describe(each)}.`;
+      return ignoredRuleRemark(text, each.kind);
     });
   }
   const text = reason.isRepeated
-    ? t("{0} repeats its vote for {1} in term {2}.", node, candidate, request.term)
-    : t("{0} votes for {1} in term {2}.", node, candidate, request.term);
+    ? `${node} repeats its vote for ${candidate} in term ${request.term}.`
+    : `${node} votes for ${candidate} in term ${request.term}.`;
   return [remark(text, "§5.2")];
 }
 
-function formatObjection(
-  objection: VoteObjection,
-  voter: RaftState,
-  request: VoteRequest,
-  t: Translate,
-): string {
+function formatObjection(objection: VoteObjection, voter: RaftState, request: VoteRequest): string {
   const { id, currentTerm } = voter;
   switch (objection.kind) {
     case "old-terms-are-refused":
-      return t(
-        "the request is from term {0}, and {1} is already in term {2}",
-        request.term,
-        nodeName(id),
-        currentTerm,
-      );
+      return `the request is from term ${request.term}, and ${nodeName(id)} is already in term ${currentTerm}`;
     case "one-vote-per-term": {
-      const rival = objection.rival === id ? t("itself") : nodeName(objection.rival);
-      return t("it has already voted for {0} in term {1}", rival, currentTerm);
+      const rival = objection.rival === id ? "itself" : nodeName(objection.rival);
+      return `it has already voted for ${rival} in term ${currentTerm}`;
     }
     case "up-to-date-log":
-      return formatVoterAhead(voter, request, t);
+      return formatVoterAhead(voter, request);
     default:
       return unreachable(objection);
   }
 }
 
 /** Why the voter's log is more up to date than the candidate's. */
-function formatVoterAhead(voter: RaftState, request: VoteRequest, t: Translate): string {
+function formatVoterAhead(voter: RaftState, request: VoteRequest): string {
   const [candidate, own] = [nodeName(request.from), lastTerm(voter.log)];
   if (compareVoterLog(voter, request) === "longer") {
-    return t("both logs end in term {0}, and its own is longer than {1}'s", own, candidate);
+    return `both logs end in term ${own}, and its own is longer than ${candidate}'s`;
   }
   return request.lastLogIndex === 0
-    ? t("its log has entries, and {0}'s is empty", candidate)
-    : t(
-        "its log ends in term {0}, and {1}'s only in term {2}",
-        own,
-        candidate,
-        request.lastLogTerm,
-      );
+    ? `its log has entries, and ${candidate}'s is empty`
+    : `its log ends in term ${own}, and ${candidate}'s only in term ${request.lastLogTerm}`;
 }
 
 /** The reply is from the node's own term. */
 export function voteReplyRemarks(
   step: BoardStep,
   { from, voteGranted }: MessageOfKind<"RequestVoteReply">,
-  t: Translate,
 ): readonly Remark[] {
   const { id, role, currentTerm } = step.before;
   const node = nodeName(id);
   if (role.kind === "leader") {
-    return [
-      minorRemark(t("Nothing changes: {0} has already won term {1}.", node, currentTerm), "§5.2"),
-    ];
+    return [minorRemark(`Nothing changes: ${node} has already won term ${currentTerm}.`, "§5.2")];
   }
   if (role.kind === "follower") {
-    return [minorRemark(t("Nothing changes: {0} is not a candidate.", node), "§5.2")];
+    return [minorRemark(`Nothing changes: ${node} is not a candidate.`, "§5.2")];
   }
   if (voteGranted && role.votes.has(from)) {
-    return [minorRemark(t("Nothing changes: {0} has already counted this vote.", node), "§5.2")];
+    return [minorRemark(`Nothing changes: ${node} has already counted this vote.`, "§5.2")];
   }
-  return tallyRemarks(step, t);
+  return tallyRemarks(step);
 }
 
 /** Says how many votes a candidate has after this step, or that it has won. */
-export function tallyRemarks(step: BoardStep, t: Translate): readonly Remark[] {
+export function tallyRemarks(step: BoardStep): readonly Remark[] {
   const { after } = step;
   const count = votesAfter(step).size;
   const [node, term] = [nodeName(after.id), after.currentTerm];
   const needed = majorityOf(newestConfiguration(after).voters.length);
   if (after.role.kind !== "leader") {
-    return [
-      minorRemark(t("{0} has {1} of the {2} votes that it needs.", node, count, needed), "§5.2"),
-    ];
+    return [minorRemark(`${node} has ${count} of the ${needed} votes that it needs.`, "§5.2")];
   }
   const elected =
     needed === 1
-      ? t("{0} needs only its own vote, and becomes leader of term {1}.", node, term)
-      : t(
-          "{0} has the {1} votes that it needs, and becomes leader of term {2}.",
-          node,
-          needed,
-          term,
-        );
-  const early = t(
-    "{0} becomes leader of term {1} with only {2} of the {3} votes that it needs.",
-    node,
-    term,
-    count,
-    needed,
-  );
+      ? `${node} needs only its own vote, and becomes leader of term ${term}.`
+      : `${node} has the ${needed} votes that it needs, and becomes leader of term ${term}.`;
+  const early = `${node} becomes leader of term ${term} with only ${count} of the ${needed} votes that it needs.`;
   const won =
-    count < needed ? ignoredRuleRemark(early, "majority-elects", t) : keyRemark(elected, "§5.2");
+    count < needed ? ignoredRuleRemark(early, "majority-elects") : keyRemark(elected, "§5.2");
   if (ignores(after, "no-op-first")) return [won];
-  const noOp = t(
-    "{0} begins its term with an empty entry (a no-op) at index {1}.",
-    node,
-    lastIndex(after.log),
-  );
+  const noOp = `${node} begins its term with an empty entry (a no-op) at index ${lastIndex(after.log)}.`;
   return [won, minorRemark(noOp, "§8")];
 }

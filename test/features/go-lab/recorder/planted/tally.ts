@@ -10,7 +10,6 @@ import {
   type LabCheckResult,
 } from "../../../../../src/features/go-lab/lab-check/index.ts";
 import { formatLabResult } from "../../../../../src/features/go-lab/wording/format-lab-result.ts";
-import { inEnglish } from "../../../../../src/views/wording/sentences/index.ts";
 import { checkOf } from "../../unit/lab-check/checks.ts";
 import type { LineMistake } from "./line-mistakes.ts";
 import type { PlantedResult } from "./plant.ts";
@@ -141,7 +140,7 @@ function labResultOfRuns(tests: readonly string[], runs: readonly EndedRun[]): L
 
 /** Compares the words that a student reads with what the tester alone has said. */
 function hasFalseRow(labResult: LabCheckResult, { verdicts }: PlantedResult): boolean {
-  const rows = formatLabResult(labResult, inEnglish).parts;
+  const rows = formatLabResult(labResult).parts;
   return labResult.parts.some(({ tests }, at) => {
     const [text, own] = [rows[at]?.text ?? "", tests.map(({ name }) => verdicts[name])];
     if (text.startsWith("fails")) return !own.includes("failed");

@@ -15,7 +15,6 @@ import {
   diagnosisTexts,
   earlierCauseLabel,
 } from "../../../../../src/views/wording/index.ts";
-import { inEnglish } from "../../../../../src/views/wording/sentences/index.ts";
 import { parsedFiles } from "../../support/parsed-go.ts";
 
 type Happening =
@@ -121,11 +120,8 @@ test("a panic, a hang and a send out of order are called failures, and not mista
     find(reply(10, "n1"), rule);
     end(1000, "failed");
     const [diagnosis = assert.fail()] = list();
-    assert.equal(causeHeading(diagnosis, inEnglish), "The failure:");
-    assert.equal(
-      earlierCauseLabel(diagnosis.cause ?? assert.fail(), inEnglish),
-      "An earlier failure:",
-    );
+    assert.equal(causeHeading(diagnosis), "The failure:");
+    assert.equal(earlierCauseLabel(diagnosis.cause ?? assert.fail()), "An earlier failure:");
   }
 });
 
@@ -137,7 +133,7 @@ test("a broken rule is not said to have stopped a test, and is the first only if
     find(reply(900, "n1"));
     end(1000, outcome);
     const [diagnosis] = outcome === "failed" ? list() : ofBrokenRules();
-    return causeHeading(diagnosis ?? assert.fail(), inEnglish);
+    return causeHeading(diagnosis ?? assert.fail());
   });
   assert.deepEqual(headings, ["A mistake:", "The first mistake:"]);
 });
@@ -219,7 +215,7 @@ test("without a finding, a mistake is guessed only if it fits the tester's compl
   assert.deepEqual([fitting?.isHint, fitting?.places[0]?.line, other], [true, 1, null]);
   const guessed = { test: "", cause: fitting ?? null, seq: 0, complaint: "none", lastEvents: [] };
   assert.match(
-    [causeHeading(guessed, inEnglish), ...diagnosisTexts(guessed, inEnglish)].join("\n"),
+    [causeHeading(guessed), ...diagnosisTexts(guessed)].join("\n"),
     /^The recording does not show the cause\.\nThe test ended with: none\nA guess from the source: Vote .*$/,
   );
 });

@@ -4,7 +4,6 @@ import { citeRule, type Finding } from "../../../../../src/rules/index.ts";
 import { replyingFunctionLocations } from "../../../../../src/features/go-lab/diagnosis/replying-function-locations.ts";
 import { StudentCode } from "../../../../../src/features/go-lab/lab/student-code.ts";
 import { formatSourceLocation } from "../../../../../src/views/wording/index.ts";
-import { inEnglish } from "../../../../../src/views/wording/sentences/index.ts";
 import { parsedFiles } from "../../support/parsed-go.ts";
 
 const source = `package raft
@@ -26,9 +25,7 @@ function locations(changed: Partial<Finding>): readonly string[] {
     ...changed,
   };
   const code = new StudentCode(parsedFiles([["raft.go", source]]));
-  return replyingFunctionLocations(finding, code).map((location) =>
-    formatSourceLocation(location, inEnglish),
-  );
+  return replyingFunctionLocations(finding, code).map((location) => formatSourceLocation(location));
 }
 
 test("a reply that breaks a rule names its handler, without the lines that ran", () => {

@@ -12,7 +12,6 @@ import {
   formatSourceLocation,
   formatSupportingLine,
 } from "../../../../../src/views/wording/index.ts";
-import { inEnglish } from "../../../../../src/views/wording/sentences/index.ts";
 import { parsedGo } from "../../support/parsed-go.ts";
 
 /** A comment at the end of a line is the name by which the tests refer to it. */
@@ -108,8 +107,8 @@ function runWithout(...skipped: readonly string[]) {
         code,
       )
         .flatMap((location) => [
-          formatSourceLocation(location, inEnglish),
-          ...(location.related ?? []).map((each) => formatSupportingLine(each, inEnglish)),
+          formatSourceLocation(location),
+          ...(location.related ?? []).map((each) => formatSupportingLine(each)),
         ])
         .join("; ")
         .replaceAll(/raft\.go:(\d+)/g, (_, line) => `<${labels[Number(line) - 1]}>`);

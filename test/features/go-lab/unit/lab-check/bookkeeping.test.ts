@@ -8,7 +8,6 @@ import {
   labResultOf,
   type EndedRun,
 } from "../../../../../src/features/go-lab/lab-check/index.ts";
-import { createTranslator } from "../../../../../src/views/wording/index.ts";
 import { formatLabResult } from "../../../../../src/features/go-lab/wording/format-lab-result.ts";
 import { checkOf } from "./checks.ts";
 import { drawnTests, randomRuns } from "./random-runs.ts";
@@ -16,7 +15,7 @@ import { drawnTests, randomRuns } from "./random-runs.ts";
 function resultsFor(runs: readonly EndedRun[], stopped: readonly string[]) {
   const unread = stopped.map((name) => ({ test: name, way: "own", seed: "1" }) as const);
   const result = labResultOf(checkOf(drawnTests, runs, { unread }));
-  return { runs, stopped, result, formatted: formatLabResult(result, createTranslator({})) };
+  return { runs, stopped, result, formatted: formatLabResult(result) };
 }
 
 async function always(holds: (drawn: ReturnType<typeof resultsFor>) => void): Promise<void> {

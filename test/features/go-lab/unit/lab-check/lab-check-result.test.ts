@@ -9,7 +9,6 @@ import {
   type EndedRun,
   type LabCheck,
 } from "../../../../../src/features/go-lab/lab-check/index.ts";
-import { createTranslator } from "../../../../../src/views/wording/index.ts";
 import { formatLabResult } from "../../../../../src/features/go-lab/wording/format-lab-result.ts";
 import { causeIn, checkOf, failedShortRun, failing, passing, shortRecordOf } from "./checks.ts";
 
@@ -23,7 +22,7 @@ function checked(runs: readonly EndedRun[], more: Partial<LabCheck> = {}): LabCh
 }
 
 function formatted(check: LabCheck) {
-  const result = formatLabResult(labResultOf(check), createTranslator({}));
+  const result = formatLabResult(labResultOf(check));
   const bugs = result.items.flatMap(({ heading, bug }) =>
     bug ? [{ ...bug, heading, finder: bug.foundBy.split(".")[0] }] : [],
   );

@@ -21,7 +21,6 @@ import {
   counterexampleLines,
   formatCounterexample,
 } from "../../../../../src/views/wording/index.ts";
-import { inEnglish } from "../../../../../src/views/wording/sentences/index.ts";
 
 function act(
   time: number,
@@ -112,11 +111,7 @@ function logOf(node: number, snapshotIndex: number, commands: string): FinalNode
 
 function linesWith(...nodes: readonly FinalNodeLog[]) {
   return counterexampleLines(
-    formatCounterexample(
-      explained({ cause }, trace, { source: "saves", nodes }),
-      { cause },
-      inEnglish,
-    ),
+    formatCounterexample(explained({ cause }, trace, { source: "saves", nodes }), { cause }),
   );
 }
 
@@ -155,11 +150,9 @@ test("a log is unknown from where it lacks what its node has applied or received
   const rowAfter = (...acts: readonly RoundTraceLine[]) => {
     const own = { ...trace, lines: [...acts, ...trace.lines.slice(-1)] };
     const logs = { source: "saves", nodes: [logOf(0, 0, "AB"), logOf(1, 0, "ABC")] } as const;
-    return formatCounterexample(
-      explained({ cause }, own, logs),
-      { cause },
-      inEnglish,
-    ).logs?.rows[0]?.cells.join();
+    return formatCounterexample(explained({ cause }, own, logs), {
+      cause,
+    }).logs?.rows[0]?.cells.join();
   };
   assert.equal(
     rowAfter(act(1, 0, "receives", 0, "B"), act(1, 0, "applies", 2, "B")),

@@ -11,7 +11,6 @@ import {
   type TestsSummaryInput,
 } from "../../../../../src/features/go-lab/wording/recording-summary.ts";
 import { verdictLines } from "../../../../../src/features/message-checks/wording/verdict-summary.ts";
-import { inEnglish } from "../../../../../src/views/wording/sentences/index.ts";
 import { diagnosis } from "../../../../support/diagnoses.ts";
 
 const exercised = { ...noCoverage.exercised, elections: 1, commits: 3 };
@@ -37,10 +36,7 @@ function linesOf(recorded: Partial<TestsSummaryInput>, search?: Partial<SearchSu
     tests: ["TestA"],
   };
   const searched = search === undefined ? null : { ...count, ...search };
-  return verdictLines(
-    recordingSummary({ ...defaults, ...recorded }, searched, inEnglish),
-    inEnglish,
-  );
+  return verdictLines(recordingSummary({ ...defaults, ...recorded }, searched));
 }
 
 const unread = { text: "Raft Lab does not know Sync.", advice: 'Add "Sync": "AppendEntries".' };

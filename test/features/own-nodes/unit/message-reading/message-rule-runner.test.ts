@@ -1,6 +1,5 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { inEnglish } from "../../../../../src/views/wording/sentences/index.ts";
 import { verdictGapsIn } from "../../../../../src/features/message-checks/wording/verdict-summary.ts";
 import { citeRule } from "../../../../../src/rules/finding.ts";
 import { appendOf, ScriptedMessages } from "./scripted-messages.ts";
@@ -171,7 +170,7 @@ test("a node that restarts with nothing is named, and no other rule is blamed", 
   candidate.copy(1, 2, appendOf(1, [0, 0], ["other"]));
   assert.deepEqual([candidate.broken, candidate.reader.hasLostTerm], [[], true]);
   assert.match(candidate.missing, /bob has restarted without its term\./);
-  const gap = verdictGapsIn(candidate.reader.coverage, inEnglish).find(({ text }) =>
+  const gap = verdictGapsIn(candidate.reader.coverage).find(({ text }) =>
     text?.includes("without its term"),
   );
   assert.match(gap?.head ?? "", /^Not checked after the restart: \d+ rules\.$/);

@@ -10,7 +10,6 @@ import { ClientCallDiscovery } from "../../../../../src/features/own-nodes/wires
 import { TrialValueWatcher } from "../../../../../src/features/own-nodes/wires/calls/value-watch.ts";
 import { openRun, runMetadataOf, saveRun } from "../../../../../src/sources/saved/index.ts";
 import { causeHeading } from "../../../../../src/views/wording/index.ts";
-import { inEnglish } from "../../../../../src/views/wording/sentences/index.ts";
 import { until } from "../../../../support/until.ts";
 import { elect, memoryNodes, type MemoryNodes } from "./memory-nodes.ts";
 
@@ -239,7 +238,7 @@ test("a run says that a rule about messages is raftos's fault, but only with raf
     const { history, description } = nodes.run;
     assert.equal(history.findings[0]?.text.startsWith("In raftos itself: "), isScripted);
     assert.equal(
-      causeHeading(description.diagnoses?.[0] ?? assert.fail(), inEnglish),
+      causeHeading(description.diagnoses?.[0] ?? assert.fail()),
       isScripted ? "raftos itself broke a rule:" : "The first mistake:",
     );
   }

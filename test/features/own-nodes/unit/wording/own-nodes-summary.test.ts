@@ -1,11 +1,9 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { noCoverage } from "../../../../../src/features/message-checks/observed/index.ts";
-import { createTranslator } from "../../../../../src/views/wording/index.ts";
 import { ownNodesSummary } from "../../../../../src/features/own-nodes/wording/own-nodes-summary.ts";
 import type { OwnNodesSummaryInput } from "../../../../../src/features/own-nodes/wording/own-nodes-summary-input.ts";
 
-const t = createTranslator({});
 const exercised = { ...noCoverage.exercised, elections: 2, entries: 9, commits: 8 };
 const noClients = {
   writes: 0,
@@ -75,7 +73,7 @@ function summaryOf(
     },
     ...more,
   };
-  return ownNodesSummary(nodes, t);
+  return ownNodesSummary(nodes);
 }
 
 function linesOf(...changes: Parameters<typeof summaryOf>) {

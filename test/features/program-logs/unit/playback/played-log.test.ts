@@ -17,14 +17,10 @@ import { logTableModel } from "../../../../../src/views/panel/log-table/model.ts
 import { roundTicks } from "../../../../../src/views/panel/timeline/ticks.ts";
 import { PanelSession } from "../../../../../src/views/presenter/panel/panel-session.ts";
 import { sessionOptionsOf } from "../../../../../src/views/presenter/panel/session-options.ts";
-import { createTranslator } from "../../../../../src/views/wording/index.ts";
 import { lab } from "../../../../unit/sources/node-files/lab.ts";
 import { formsOfPlayedWins } from "../../../../unit/sources/other-logs/log-builders.ts";
 import { longTest } from "../../../../support/long-test.ts";
 
-// Tests what the panel says while it plays the log of another program.
-
-const t = createTranslator({});
 const tests = join(import.meta.dirname, "../../../..");
 
 const played = (...lines: readonly string[]) => playedWith(formsOfPlayedWins, lines);
@@ -57,11 +53,11 @@ function endOf(run: Run): PanelPicture {
 }
 
 function sentenceIn(picture: PanelPicture): string {
-  return headlineText(createHeadline(picture, t), t);
+  return headlineText(createHeadline(picture));
 }
 
 function labelsIn(picture: PanelPicture): readonly string[] {
-  return picture.nodes.map((node) => nodeLabel(node, picture, t));
+  return picture.nodes.map((node) => nodeLabel(node, picture));
 }
 
 /** Everything that the panel says about the cluster and its nodes, moment by moment. */

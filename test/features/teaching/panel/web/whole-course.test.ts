@@ -15,11 +15,9 @@ import {
   questionKinds,
   questionTitleOf,
 } from "../../../../../src/features/teaching/questions/index.ts";
-import { createTranslator } from "../../../../../src/views/wording/index.ts";
 import { PracticeMouse } from "../../window/practice-page.ts";
 import { addressOf, siteFolder, visitor } from "../../../../panel/web/site.ts";
 
-const t = createTranslator({});
 const name = "Ann Example";
 const practice = {
   puzzles: Object.fromEntries(puzzleIds.map((id) => [id, 2])),
@@ -79,8 +77,8 @@ test("every puzzle and a question of each kind are solved by clicks, and get eve
   await page.keyboard.press("Enter");
   for (const kind of questionKinds) {
     if (kind !== questionKinds[0]) await mouse.click({ label: "Next" });
-    await shows(questionTitleOf(kind, t));
-    await mouse.answer(generateQuestion(kind, questionSeed(name, kind, 1), t).parts);
+    await shows(questionTitleOf(kind));
+    await mouse.answer(generateQuestion(kind, questionSeed(name, kind, 1)).parts);
     await shown.getByText("Done", { exact: true }).waitFor();
   }
 

@@ -20,11 +20,10 @@ import { archiveCluster } from "../../../../../src/sources/live/archive-cluster.
 import { openClusterHistory } from "../../../../../src/sources/saved/index.ts";
 import { RandomGenerator } from "../../../../../src/sources/simulator/index.ts";
 import type { DrawnPicture, PictureRequest } from "../../../../../src/views/pictures/index.ts";
-import { inEnglish } from "../../../../../src/views/wording/sentences/index.ts";
 import { StudentCluster, type Program } from "./student-cluster.ts";
 import { leaderAt, nameOfId } from "./true-cluster.ts";
 
-export const questions = Object.values(labQuestions(inEnglish));
+export const questions = Object.values(labQuestions());
 
 /** What the student has typed, and for which of their clusters. */
 interface Answer {
@@ -131,7 +130,7 @@ export class RandomStudent {
       seenLogs: progress.logs.slice(0, this.seenLogCount),
       cluster: cluster.isRunning ? currentClusterStatus(cluster.history.view, nameOfId) : "none",
     };
-    return { progress, ...createChecklist(progress, now, inEnglish) };
+    return { progress, ...createChecklist(progress, now) };
   }
 
   /** The report as data, and what each of its pictures was drawn from. */
@@ -145,7 +144,7 @@ export class RandomStudent {
       drawn.set(picture, request);
       return picture;
     };
-    const options = { t: inEnglish, draw };
+    const options = { draw };
     const report =
       found.run === null
         ? reportOfClusterHistory(
@@ -232,7 +231,7 @@ export class RandomStudent {
   async #writeReport(): Promise<void> {
     this.seenLogCount = Infinity;
     const { items } = (await this.list()).checklist;
-    const request = { ...this.#source, out: this.#paths.report, replaces: true, strings: {} };
+    const request = { ...this.#source, out: this.#paths.report, replaces: true };
     assert.equal((await writeReport(request)).kind, "written");
     const done = items.flatMap(({ id, state }) => (state === "done" ? id : []));
     this.report = { cluster: this.cluster, done };
@@ -244,12 +243,12 @@ export class RandomStudent {
     const text =
       (keeps ? this.answers.get(question)?.text : undefined) ?? `Answer ${++this.#typed}.`;
     const id = this.program === "ours" ? this.cluster.id : undefined;
-    await saveAnswers(this.#paths.report, new Map([[question, text]]), inEnglish, id);
+    await saveAnswers(this.#paths.report, new Map([[question, text]]), id);
     this.answers.set(question, { text, cluster: this.cluster });
   }
 
   async #typeName(): Promise<void> {
-    const file = new ReportFile(this.#paths.report, inEnglish, () => {});
+    const file = new ReportFile(this.#paths.report, () => {});
     file.type({ kind: "name", label: "Name", repeats: 0 }, "Ada");
     await file.save();
     this.hasName = true;

@@ -12,7 +12,6 @@ import type {
 import type { PanelPicture } from "../../../../../src/views/panel/index.ts";
 import { commitBrackets } from "../../../../../src/views/panel/log-table/brackets.ts";
 import { logTableModel } from "../../../../../src/views/panel/log-table/model.ts";
-import { inEnglish } from "../../../../../src/views/wording/sentences/index.ts";
 import { areSame, askOracle, type OraclesByKind } from "../../../../support/claims/oracle.ts";
 import { lagOracle } from "./checklist-oracles.ts";
 import { namesIn, type ClaimTally, type SentenceOracle } from "./claim-tally.ts";
@@ -176,7 +175,7 @@ function isPrefix({ logs }: LabMoment, one: string, other: string): boolean {
 /** The indexes that the figure has above a bracket of this kind. */
 function bracketed({ picture }: Reading, kind: string): readonly number[] {
   const model = logTableModel(picture ?? assert.fail());
-  return commitBrackets(model, inEnglish)
+  return commitBrackets(model)
     .filter((bracket) => bracket.kind === kind)
     .flatMap(({ from, to }) => model.columns.slice(from, to).map(({ index }) => index));
 }

@@ -16,7 +16,6 @@ import {
   type PracticeAnswers,
 } from "../../../../../src/features/teaching/answers/index.ts";
 import { generateQuestion } from "../../../../../src/features/teaching/questions/index.ts";
-import { createTranslator } from "../../../../../src/views/wording/index.ts";
 import { longTest } from "../../../../support/long-test.ts";
 import { cpuMillis } from "../../../../support/cpu-time.ts";
 
@@ -178,11 +177,7 @@ test("the answers of one kind stay within their limit, and the numbers go on", (
 
 longTest("at the limit a wrong answer makes room, and a right one only if no other is left", () => {
   const answerTo = (number: number, isRight: boolean) => {
-    const { parts } = generateQuestion(
-      "lost",
-      questionSeed("", "lost", number),
-      createTranslator({}),
-    );
+    const { parts } = generateQuestion("lost", questionSeed("", "lost", number));
     return { number, name: "", picks: isRight ? parts.map(({ right }) => right) : [["wrong"]] };
   };
   const numbers = Array.from({ length: answerLimits.answers }, (_, at) => at + 1);

@@ -9,7 +9,6 @@ import {
   listMoveOffers,
   playFrame,
 } from "../../../../../src/features/teaching/board/index.ts";
-import { inEnglish as t } from "../../../../../src/views/wording/sentences/index.ts";
 import { longTest } from "../../../../support/long-test.ts";
 import {
   gameAfter,
@@ -32,7 +31,7 @@ function effectsAfter(scene: string, moves: string): readonly string[] {
       isQuick: true,
     },
   );
-  return createBoardFrame(game, t).effects.map((each) => `${each.text} ${each.section}`.trim());
+  return createBoardFrame(game).effects.map((each) => `${each.text} ${each.section}`.trim());
 }
 
 const submit = 'submit "x=1" to n1 as alice 1';
@@ -187,7 +186,7 @@ for (const [scene, moves, says] of refusals) {
         isQuick: true,
       },
     );
-    assert.equal(createBoardFrame(game, t).board.messages.at(-1)?.says, says);
+    assert.equal(createBoardFrame(game).board.messages.at(-1)?.says, says);
   });
 }
 
@@ -213,11 +212,11 @@ const won: Record<keyof typeof winningGames, string> = {
 
 test("a win says what is true, and a game that is not won says nothing", () => {
   const said = Object.entries(winningGames).map(([name, [puzzle, moves]]) => {
-    const sentences = describeWin(gameAfter(puzzle, moves, { isQuick: true }), t) ?? [];
+    const sentences = describeWin(gameAfter(puzzle, moves, { isQuick: true })) ?? [];
     return [name, sentences.map((each) => each.text).join(" ")];
   });
   assert.deepEqual(Object.fromEntries(said), won);
-  assert.equal(describeWin(gameAfter(winningGames.oneTerm[0]), t), null);
+  assert.equal(describeWin(gameAfter(winningGames.oneTerm[0])), null);
 });
 
 test("the board shows the disk of a node that is down, unsaved votes, messages and clients", () => {
@@ -225,7 +224,7 @@ test("the board shows the disk of a node that is down, unsaved votes, messages a
     `${all} sync n3; node n1 log 1; elect n1 by n2; talk n1 n2; ${unreachableWinCondition}`,
     `${submit}; crash n1; deliver n1 to n3 number 1`,
   );
-  const { nodes, messages, requests } = createBoardFrame(game, t).board;
+  const { nodes, messages, requests } = createBoardFrame(game).board;
   const log = [
     { term: 1, text: "" },
     { term: 2, text: "no-op" },
@@ -256,13 +255,13 @@ test("the board shows the disk of a node that is down, unsaved votes, messages a
 test("a frame says why timers have stopped when the network is full", () => {
   const game = gameAfter(`allow wake lose; ${unreachableWinCondition}`);
   while (game.play("wake n1") === undefined);
-  assert.match(createBoardFrame(game, t).effects.at(-1)?.text ?? "", /fewer than 40 messages/);
+  assert.match(createBoardFrame(game).effects.at(-1)?.text ?? "", /fewer than 40 messages/);
 });
 
 test("a film groups steps into one frame, and can show entries by their terms alone", () => {
   const game = new Game(scenarioIn(text("by hand\nlose all to all")));
   const shown = ["wake n1", { lines: ["talk n1 n2", "lose all to all"], caption: "An election" }];
-  const frames = shown.map((frame) => playFrame(game, frame, t, { isTermsOnly: true }));
+  const frames = shown.map((frame) => playFrame(game, frame, { isTermsOnly: true }));
   assert.deepEqual(
     frames.map(({ move }) => move),
     ["Let node1's election timer run out", "An election"],
@@ -278,7 +277,7 @@ test("a film groups steps into one frame, and can show entries by their terms al
   );
   assert.deepEqual([last.board.nodes[1]?.log, last.board.messages], [[{ term: 1, text: "" }], []]);
   assert.deepEqual(last.marked.at(-1), { kind: "entry", node: "n2", index: 1 });
-  assert.throws(() => playFrame(game, "restart n1", t), /restart n1/);
+  assert.throws(() => playFrame(game, "restart n1"), /restart n1/);
 });
 
 longTest(
@@ -293,8 +292,8 @@ longTest(
       const random = new RandomGenerator(seed);
       const game = new Game(scenario, { ignoring, isQuick: true });
       for (let count = 0; count < 50; count++) {
-        const offers = listMoveOffers(game, t);
-        const keys = createBoardFrame(game, t).board.messages.map(({ key }) => key);
+        const offers = listMoveOffers(game);
+        const keys = createBoardFrame(game).board.messages.map(({ key }) => key);
         assert(
           offers.every(
             ({ at }) => at.kind === "node" || (at.kind === "message" && keys.includes(at.key)),
@@ -303,7 +302,7 @@ longTest(
         const newest = offers.filter(({ kind }) => kind === "deliver").slice(-3);
         const offer = random.pick(newest.length > 0 && random.happens(0.7) ? newest : offers);
         assert.equal(game.play(offer?.line ?? ""), undefined);
-        const frame = createBoardFrame(game, t);
+        const frame = createBoardFrame(game);
         const said = frame.effects.map((each) => each.text).join(" ");
         assert.equal(frame.move, offer?.description);
         assert(said !== "" && !/\{\d\}|\bn\d|undefined/.test(said), `${offer?.line}: ${said}`);

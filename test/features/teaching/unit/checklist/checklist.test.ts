@@ -19,7 +19,6 @@ import {
 } from "../../../../../src/features/teaching/report/node/index.ts";
 import type { Checklist } from "../../../../../src/features/teaching/pages/checklist/index.ts";
 import { ListState } from "../../../../../src/features/teaching/pages/checklist/list-state.ts";
-import { createTranslator } from "../../../../../src/views/wording/index.ts";
 import { answersFileText } from "../../support/practice-class.ts";
 import { playedLab } from "../../support/played-lab.ts";
 import { longTest } from "../../../../support/long-test.ts";
@@ -54,7 +53,7 @@ test("in Restricted Mode, one button asks for trust in place of all that need it
 
   const progress = await checkLabProgress(one.paths);
   const actionsWith = (...projects: NonNullable<LabWindowState["projects"]>) => [
-    ...createChecklist(progress, { ...now, projects }, createTranslator({})).actions.values(),
+    ...createChecklist(progress, { ...now, projects }).actions.values(),
   ];
   const others = [{ kind: "startSimulation" }, { kind: "takeTour" }];
   const after = (start: object | null) => [{ kind: "manageTrust", start }, ...others];
@@ -110,7 +109,7 @@ test("the step with the entries asks for a crash only after an election, and kee
   ]);
 });
 
-const asked = labQuestions(createTranslator({}));
+const asked = labQuestions();
 
 function openedBy(list: Checklist, state = new ListState()): string | undefined {
   state.take(list, false);
@@ -253,11 +252,7 @@ longTest("a step that is done stays open until its question is answered or passe
   assert.equal(state.opened?.id, "entries");
 
   // After a reload, the page knows only the draft of the report.
-  await saveAnswers(
-    one.paths.report,
-    new Map([[asked["leader"] ?? "", "node1"]]),
-    createTranslator({}),
-  );
+  await saveAnswers(one.paths.report, new Map([[asked["leader"] ?? "", "node1"]]));
   const reloaded = await one.list();
   assert.deepEqual(reloaded.items[1]?.question, { text: asked["leader"], answer: "node1" });
   assert.equal(openedBy(reloaded), "crash");
@@ -518,11 +513,7 @@ test("a student with their own nodes is led by their run, and never to our clust
     const progress = await checkLabProgress({ ...one.paths, isOwnProgram: true });
     const cluster = isStopped ? "none" : currentClusterStatus(history.view, (node) => node);
     const windowState = { isTourTaken: true, isOwnProgram: true, cluster } as const;
-    const { items } = createChecklist(
-      withOneCrash(progress),
-      windowState,
-      createTranslator({}),
-    ).checklist;
+    const { items } = createChecklist(withOneCrash(progress), windowState).checklist;
     return items.find(({ button }) => button?.isPrimary === true)?.button?.label;
   };
   assert.equal(await sees({ entries: 0, isSilent: true }, true), "Start My Own Nodes");
@@ -547,7 +538,7 @@ test("with raftos, nobody is asked to submit, and the kept files are compared", 
     });
     const cluster = { ...currentClusterStatus(history.view, (node) => node), down: [] };
     const now = { isTourTaken: true, isOwnProgram: true, scripts: { tasks: [] }, cluster };
-    return JSON.stringify(createChecklist(progress, now, createTranslator({})).checklist);
+    return JSON.stringify(createChecklist(progress, now).checklist);
   };
   assert.doesNotMatch(await stepsWith(), /submit/i);
   assert.match(await stepsWith(1, 1, 2), /Open 127\.0\.0\.1_8002\.log/);
@@ -573,7 +564,7 @@ longTest("practice is one step, which counts what the answers reach", async () =
     "practice: Puzzles solved: 1 of 1. Right answers: 1 of 3. [Practise]!",
     "report: [Write Lab Report]",
   ]);
-  await writeReport({ source, folder: null, out, replaces: true, strings: {} });
+  await writeReport({ source, folder: null, out, replaces: true });
   assert.deepEqual(await stepsWith(answersFileText("Anna", { results: "+-++" })), [
     "report: [Update the Report]!",
   ]);
@@ -581,7 +572,7 @@ longTest("practice is one step, which counts what the answers reach", async () =
     (await one.sees()).lines[0],
     "note: 5 of 5 points for the task in lab.jsonc. The report is out of date: it earns 3 of 5 points.",
   );
-  await writeReport({ source, folder: null, out, replaces: true, strings: {} });
+  await writeReport({ source, folder: null, out, replaces: true });
   assert.deepEqual((await one.sees()).lines, [
     "note: 5 of 5 points for the task in lab.jsonc.",
     "report: 1 question has no answer. [Open the Report]!",

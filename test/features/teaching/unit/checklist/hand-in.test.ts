@@ -8,24 +8,23 @@ import { ListState } from "../../../../../src/features/teaching/pages/checklist/
 import { labQuestions } from "../../../../../src/features/teaching/report/index.ts";
 import { saveAnswers } from "../../../../../src/features/teaching/report/node/index.ts";
 import { hasValidChecksum } from "../../../../../src/features/teaching/report/page/checksum.ts";
-import { inEnglish } from "../../../../../src/views/wording/sentences/index.ts";
 import { longTest } from "../../../../support/long-test.ts";
 import { labStudent } from "./lab-student.ts";
 
 const wholeLab = ["crash n1", "crash leader", "restart n1", 'submit "x=1"', "restart n2"];
-const answers = new Map(Object.values(labQuestions(inEnglish)).map((each) => [each, "So."]));
+const answers = new Map(Object.values(labQuestions()).map((each) => [each, "So."]));
 
 /** A student who answers everything for one cluster, starts over, and updates the report. */
 async function afterStartOver(answeredFor: string | undefined) {
   const one = await labStudent();
   await one.does(...wholeLab);
-  await saveAnswers(one.paths.report, answers, inEnglish, answeredFor);
+  await saveAnswers(one.paths.report, answers, answeredFor);
   await writeFile(join(one.paths.folder, "cluster.json"), '{ "cluster": "bbbbbbbb" }');
   await one.writesReport();
   const look = async () => {
     const progress = await checkLabProgress(one.paths);
     const now = { isTourTaken: true, cluster: "none", seenLogs: progress.logs } as const;
-    return { progress, ...createChecklist(progress, now, inEnglish) };
+    return { progress, ...createChecklist(progress, now) };
   };
   return { ...one, look };
 }
@@ -40,7 +39,7 @@ longTest("the report lacks the look at the logs for as long as the list does", a
   const after = (count: number) => {
     const seenLogs = progress.logs.slice(0, count);
     const now = { isTourTaken: true, cluster: "none", seenLogs } as const;
-    const { handIn, checklist } = createChecklist(progress, now, inEnglish);
+    const { handIn, checklist } = createChecklist(progress, now);
     return [checklist.current, handIn.missingStep, handIn.text];
   };
   const lack = "The report lacks the step “Compare the nodes' logs”. Your name is missing.";
@@ -53,7 +52,7 @@ longTest("to confirm answers changes neither the marks nor the checksum", async 
   const { handIn, progress } = await look();
   assert.match(handIn.text, /You wrote answers 1 and 2 about another cluster/);
   const before = await markSubmission(paths.report, progress.task);
-  await saveAnswers(paths.report, answers, inEnglish, "bbbbbbbb");
+  await saveAnswers(paths.report, answers, "bbbbbbbb");
   assert.equal((await look()).handIn.text, "Your name is missing.");
   const after = await markSubmission(paths.report, progress.task);
   assert.deepEqual([after.requirements, after.reports], [before.requirements, before.reports]);

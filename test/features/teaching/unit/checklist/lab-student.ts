@@ -14,7 +14,6 @@ import {
 import { checkLabProgress } from "../../support/check-lab-progress.ts";
 import { defaultTask } from "../../../../../src/features/teaching/marking/index.ts";
 import { writeReport } from "../../../../../src/features/teaching/report/node/index.ts";
-import { createTranslator } from "../../../../../src/views/wording/index.ts";
 import { finishedRun } from "../../../../support/finished-run.ts";
 import { playedLab } from "../../support/played-lab.ts";
 
@@ -53,19 +52,18 @@ export async function labStudent(
     },
     async writesReport(questions: readonly string[] = []) {
       const { run: source, folder, report: out } = paths;
-      const request = { source, folder, out, replaces: true, strings: {}, questions };
+      const request = { source, folder, out, replaces: true, questions };
       assert.equal((await writeReport(request)).kind, "written");
     },
     async list() {
       const now = { isTourTaken: true, cluster };
-      return createChecklist(narrowed(await checkLabProgress(paths)), now, createTranslator({}))
-        .checklist;
+      return createChecklist(narrowed(await checkLabProgress(paths)), now).checklist;
     },
     /** The note, and each step that says or offers something. The button that leads on has a `!`. Only the first step with a button lists it. */
     async sees(windowState: Partial<LabWindowState> = {}) {
       const progress = narrowed(await checkLabProgress(paths));
       const now = { isTourTaken: true, cluster, seenLogs: progress.logs, ...windowState };
-      const { lead, note, items } = createChecklist(progress, now, createTranslator({})).checklist;
+      const { lead, note, items } = createChecklist(progress, now).checklist;
       const offers = (lead?.projects ?? []).flatMap(({ title: id, text, buttons }) =>
         (buttons.length === 0 ? [null] : buttons).map((button) => {
           return { id, state: "", text: button === null ? text : "", button };

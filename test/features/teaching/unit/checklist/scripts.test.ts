@@ -9,7 +9,6 @@ import {
   type LabWindowState,
 } from "../../../../../src/features/teaching/checklist/index.ts";
 import { checkLabProgress } from "../../support/check-lab-progress.ts";
-import { createTranslator } from "../../../../../src/views/wording/index.ts";
 import { savedOwnRun, type OwnRunPlan } from "../../support/saved-own-run.ts";
 import { labStudent, withOneCrash } from "./lab-student.ts";
 
@@ -32,7 +31,7 @@ async function listAfter(plans: readonly OwnRunPlan[], more: Partial<LabWindowSt
     cluster: "none",
     ...more,
   } as const;
-  const { lead, items } = createChecklist(progress, now, createTranslator({})).checklist;
+  const { lead, items } = createChecklist(progress, now).checklist;
   const [offer = assert.fail()] = lead?.projects ?? [];
   return { offer, items, step: (wanted: string) => items.find(({ id }) => id === wanted) };
 }
@@ -81,7 +80,7 @@ test("a leader that the scripts print as an address has the name that it has on 
   );
   const progress = await checkLabProgress({ ...paths, isOwnProgram: true, hasOwnFiles: true });
   const now = { isTourTaken: true, isOwnProgram: true, cluster: "none" } as const;
-  const { items } = createChecklist(progress, now, createTranslator({})).checklist;
+  const { items } = createChecklist(progress, now).checklist;
   assert.match(items.find(({ id }) => id === "crash")?.text ?? "", /\bnode1\b/);
 });
 

@@ -9,7 +9,6 @@ import {
 import { ListState } from "../../../../../src/features/teaching/pages/checklist/list-state.ts";
 import { findScoreRegression } from "../../../../../src/features/teaching/report/score-regression.ts";
 import { currentClusterStatus } from "../../../../../src/features/teaching/vscode/checklist/cluster-status.ts";
-import { inEnglish } from "../../../../../src/views/wording/sentences/index.ts";
 import { ReportedRun } from "../report/reported-run.ts";
 import { reportScorer } from "../../../../../src/features/teaching/checklist/node/index.ts";
 import { checkLabProgress } from "../../support/check-lab-progress.ts";
@@ -233,9 +232,9 @@ test("a lab without the tour is ready to hand in", async () => {
   await one.does(...wholeLab);
   const progress = await checkLabProgress(one.paths);
   const now = { isTourTaken: false, cluster: "none", seenLogs: logs } as const;
-  assert.equal(createChecklist(progress, now, inEnglish).summary, "5 of 6 done");
+  assert.equal(createChecklist(progress, now).summary, "5 of 6 done");
   const toured = { ...now, isTourTaken: true };
-  assert.equal(createChecklist(progress, toured, inEnglish).summary, "6 of 7 done");
+  assert.equal(createChecklist(progress, toured).summary, "6 of 7 done");
   const met = progress.requirements.map(({ id }) => id);
   const report = {
     name: "lab-report.html",
@@ -248,7 +247,7 @@ test("a lab without the tour is ready to hand in", async () => {
     lacksCatchUp: false,
     unconfirmed: [],
   };
-  const { summary, checklist } = createChecklist({ ...progress, report }, now, inEnglish);
+  const { summary, checklist } = createChecklist({ ...progress, report }, now);
   assert.equal(summary, "ready to hand in");
   assert.equal(
     checklist.items.at(-1)?.text,
@@ -264,7 +263,7 @@ longTest("a new report is worse in each step that has lost its tick", async () =
     return await readFile(one.paths.report, "utf8");
   };
   const [old, next] = [await labWith(...wholeLab), await labWith('submit "x=1"', "crash n1")];
-  assert.deepEqual((await findScoreRegression(old, next, reportScorer(inEnglish)))?.steps, [
+  assert.deepEqual((await findScoreRegression(old, next, reportScorer()))?.steps, [
     "Lose and regain the majority",
     "Let a crashed node catch up",
   ]);
@@ -294,7 +293,7 @@ test("after Start Over, the report loses its tick, and is said to be about an ea
     const progress = await checkLabProgress(one.paths);
     const report = progress.report && { ...progress.report, hasName: true, unanswered: 0 };
     const now = { isTourTaken: true, cluster: "none", seenLogs: logs } as const;
-    const { items, note } = createChecklist({ ...progress, report }, now, inEnglish).checklist;
+    const { items, note } = createChecklist({ ...progress, report }, now).checklist;
     const item = items.at(-1);
     assert.equal(note?.text, item?.state === "done" ? undefined : item?.text);
     return `${item?.state}: ${item?.text} [${item?.button?.label}]`;
@@ -320,9 +319,9 @@ test("a step that loses its tick opens, unless the student is typing", async () 
   const editorError = { file: "node2.log", line: 2, text: "This is wrong." };
   const openedAfterEdit = (isTyping: boolean) => {
     const state = new ListState();
-    state.take(createChecklist(progress, now, inEnglish).checklist, false);
+    state.take(createChecklist(progress, now).checklist, false);
     state.open("leader");
-    state.take(createChecklist(progress, { ...now, editorError }, inEnglish).checklist, isTyping);
+    state.take(createChecklist(progress, { ...now, editorError }).checklist, isTyping);
     return state.opened?.id;
   };
   assert.deepEqual([false, true].map(openedAfterEdit), ["agree", "leader"]);

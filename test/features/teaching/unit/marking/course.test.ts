@@ -24,19 +24,17 @@ import {
   fieldHtml,
   questionHtml,
 } from "../../../../../src/features/teaching/report/page/fields.ts";
-import { createTranslator } from "../../../../../src/views/wording/index.ts";
 import { folderWith, fullMarks, prefixed, reportWith } from "../../support/class-fixtures.ts";
 import { longTest } from "../../../../support/long-test.ts";
 import { playedLab } from "../../support/played-lab.ts";
 import { labStudent } from "../checklist/lab-student.ts";
 
-const t = createTranslator({});
 const read = (path: string) => readFile(join(import.meta.dirname, "../../../../..", path), "utf8");
 const taskText = await read("samples/course/lab.jsonc");
 
 test("the recipe has the task that we ship, and every question of the lab", async () => {
   const recipe = await read("docs/marking.md");
-  for (const text of [taskText, ...Object.values(labQuestions(t))])
+  for (const text of [taskText, ...Object.values(labQuestions())])
     assert(recipe.includes(text), text);
 });
 
@@ -133,8 +131,8 @@ longTest(
   async () => {
     const one = await labStudent();
     const { report } = one.paths;
-    await saveAnswers(report, new Map(), t);
-    const file = new ReportFile(report, t, () => {});
+    await saveAnswers(report, new Map());
+    const file = new ReportFile(report, () => {});
     file.type({ kind: "studentNumber", label: "Student number", repeats: 0 }, "007");
     assert.match(
       sanitizeReportBody(await file.save()),

@@ -11,7 +11,6 @@ import {
 import { lessonTitle } from "../../../../../src/features/teaching/practice/lessons.ts";
 import { builtInLevel, puzzleIds } from "../../../../../src/features/teaching/puzzles/index.ts";
 import { questionKinds } from "../../../../../src/features/teaching/questions/index.ts";
-import { createTranslator } from "../../../../../src/views/wording/index.ts";
 
 const items = courseChapters.flatMap((chapter) => chapter.items);
 const idsOf = (kind: string) => items.filter((item) => item.kind === kind).map(({ id }) => id);
@@ -49,6 +48,6 @@ test("the title of a lesson is that of its file, up to a colon", () => {
     if (item.kind !== "lesson" || item.id === "tour") continue;
     const file = join(import.meta.dirname, "../../../../../scenarios", `${item.id}.raft`);
     const [, title] = /^title +([^:\r\n]+)/m.exec(readFileSync(file, "utf8")) ?? [];
-    assert.equal(lessonTitle(item.id, createTranslator({})), title);
+    assert.equal(lessonTitle(item.id), title);
   }
 });

@@ -4,7 +4,6 @@ import {
   type PracticeAnswers,
 } from "../../../../../src/features/teaching/answers/index.ts";
 import { AnswerStorage } from "../../../../../src/features/teaching/practice/index.ts";
-import { createTranslator } from "../../../../../src/views/wording/index.ts";
 
 /** A file with answers in memory, and what VS Code keeps beside it. */
 export class FakeAnswerBackend {
@@ -40,6 +39,6 @@ export class FakeAnswerBackend {
       read: () => this.unsaved,
       write: (text: string | undefined) => Promise.resolve(void (this.unsaved = text)),
     };
-    return new AnswerStorage(backend, spare, createTranslator({}));
+    return new AnswerStorage(backend, spare);
   }
 }

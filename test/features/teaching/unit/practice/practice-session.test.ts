@@ -20,10 +20,8 @@ import type {
   PracticeScreen,
   PracticeAction,
 } from "../../../../../src/features/teaching/pages/practice/index.ts";
-import { createTranslator } from "../../../../../src/views/wording/index.ts";
 import { FakeAnswerBackend } from "./fake-answer-backend.ts";
 
-const t = createTranslator({});
 const first: CourseExercise = { kind: "puzzle", id: "second-vote" };
 const second: CourseExercise = { kind: "puzzle", id: "two-leaders" };
 const elections: CourseExercise = { kind: "questions", id: "election" };
@@ -66,7 +64,6 @@ class Student {
     [this.task, this.own, this.file] = [task, own, file];
     const storage = file.storage();
     this.session = new PracticeSession({
-      t,
       ownStorage: own.storage(),
       look: () => {
         const { task: now, mistake } = this;
@@ -120,7 +117,7 @@ class Student {
 
   /** Answers the open parts of the election with this number, or only some of them. */
   async answer(name: string, number: number, how: "right" | "wrong", count = Infinity) {
-    const { parts } = generateQuestion("election", questionSeed(name, "election", number), t);
+    const { parts } = generateQuestion("election", questionSeed(name, "election", number));
     const from = this.question.parts.length - 1;
     for (const { right, options } of parts.slice(from, from + count)) {
       const wrong = options.filter(({ id }) => !right.includes(id)).map(({ id }) => id);
@@ -130,9 +127,7 @@ class Student {
 
   /** The rows of the tree whose first row has this label, each as a line. */
   async rows(label: string): Promise<readonly string[]> {
-    const group = courseOutlineOf(await this.session.refresh(), t).find(
-      (row) => row.label === label,
-    );
+    const group = courseOutlineOf(await this.session.refresh()).find((row) => row.label === label);
     assert(group !== undefined, label);
     return [group, ...group.children].map(
       (row) => `${row.icon?.id === "pass-filled" ? "✓ " : ""}${row.label}: ${row.description}`,
@@ -289,7 +284,7 @@ test("the task stands first, with its points, the teacher's own puzzle and the n
   await student.session.store((answers) => withStudentName(answers, "Ann"));
   await student.play(student.session.upNext, ownWin);
   assert.equal(student.screen.coursePosition, "Your Task · Puzzle");
-  assert.equal(courseOutlineOf(await student.session.refresh(), t)[0]?.label, "Your Task");
+  assert.equal(courseOutlineOf(await student.session.refresh())[0]?.label, "Your Task");
   assert.deepEqual(await student.rows("Your Task"), [
     "Your Task: 3 of 6 points",
     "✓ 3/3 · Elect n1: puzzle",

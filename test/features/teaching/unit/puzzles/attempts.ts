@@ -5,7 +5,6 @@ import {
   type Level,
 } from "../../../../../src/features/teaching/puzzles/index.ts";
 import type { BoardSpot, Film } from "../../../../../src/features/teaching/pages/practice/index.ts";
-import { createTranslator } from "../../../../../src/views/wording/index.ts";
 import { linesOf, puzzleText } from "../../../../unit/sources/scenario/puzzles.ts";
 
 /** A teacher's puzzle with these lines, which are separated by semicolons. */
@@ -21,7 +20,7 @@ export function solutionOf({ puzzle }: Level): readonly string[] {
 
 /** All of the moves must be possible. */
 export function attemptAfter(level: Level, moves: string | readonly string[] = []): PuzzleAttempt {
-  const attempt = new PuzzleAttempt(level, createTranslator({}));
+  const attempt = new PuzzleAttempt(level);
   for (const line of typeof moves === "string" ? linesOf(moves) : moves) {
     assert(attempt.move(line), line);
   }

@@ -3,7 +3,6 @@ import {
   type Question,
   type QuestionKind,
 } from "../../../../../src/features/teaching/questions/index.ts";
-import { createTranslator } from "../../../../../src/views/wording/index.ts";
 
 const generated = new Map<QuestionKind, Question[]>();
 
@@ -12,7 +11,7 @@ export function firstQuestions(kind: QuestionKind, count = 1000): readonly Quest
   const known = generated.get(kind) ?? [];
   generated.set(kind, known);
   while (known.length < count) {
-    known.push(generateQuestion(kind, known.length, createTranslator({})));
+    known.push(generateQuestion(kind, known.length));
   }
   return known.slice(0, count);
 }

@@ -35,7 +35,7 @@ async function projectAfter(
   }
   const reportOf = async (from: string, name: string) => {
     const [source, out] = [join(project, from), join(project, name)];
-    await writeReport({ source, folder: null, out, replaces: false, strings: {} });
+    await writeReport({ source, folder: null, out, replaces: false });
     return await readFile(out, "utf8");
   };
   return { project, reportOf };

@@ -36,7 +36,6 @@ import {
   secondsTakenText,
   stopwatchText,
 } from "../../../../../src/features/teaching/report/time-texts.ts";
-import { inEnglish } from "../../../../../src/views/wording/sentences/index.ts";
 import { caseCount } from "../../../../support/case-count.ts";
 import { longTest } from "../../../../support/long-test.ts";
 import { RestartableCluster } from "../../../../support/restartable-cluster.ts";
@@ -64,10 +63,7 @@ async function pointsOf(lab: RestartableCluster): Promise<Readonly<Record<string
   assert.equal(list.taskFile?.problem, null);
   const ofFolder = await markSubmission(folder, list.task);
   const { source, clusterHistory, report } = await lab.report();
-  const { elements } = await embedAttachments(
-    { ...source.originals, parts: clusterHistory.parts },
-    inEnglish,
-  );
+  const { elements } = await embedAttachments({ ...source.originals, parts: clusterHistory.parts });
   await writeFile(page, toHtml(report, elements));
   const [ofList = {}, ...others] = [list, ofFolder, await markSubmission(page, list.task)].map(
     ({ requirements }) => Object.fromEntries(requirements.map(({ id, points }) => [id, points])),
@@ -282,10 +278,10 @@ test("a report does not go on from one whose partition it lacks", async (context
   const lab = await RestartableCluster.open(context, 13);
   const page = async () => {
     const { source, clusterHistory, report } = await lab.report();
-    const { elements } = await embedAttachments(
-      { ...source.originals, parts: clusterHistory.parts },
-      inEnglish,
-    );
+    const { elements } = await embedAttachments({
+      ...source.originals,
+      parts: clusterHistory.parts,
+    });
     return toHtml(report, elements);
   };
   await lab.start();
@@ -629,9 +625,7 @@ longTest(
       /accepts y=2\. The network is healed at [^"]* of run 1\. [^"]* overwrites y=2 [^"]* never committed\./,
     );
     assert.equal((await pointsOf(lab))["entries"], full.entries);
-    const steps = await reportScorer(inEnglish)(
-      await readFile(join(lab.folder, "lab-report.html"), "utf8"),
-    );
+    const steps = await reportScorer()(await readFile(join(lab.folder, "lab-report.html"), "utf8"));
     assert.equal(steps.find(({ title }) => title.endsWith("catch up"))?.isDone, false);
   },
 );

@@ -2,7 +2,6 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { reportOfRun } from "../../../../../src/features/teaching/report/report-of-run.ts";
 import { History } from "../../../../../src/run/history/index.ts";
-import { inEnglish } from "../../../../../src/views/wording/sentences/index.ts";
 import { command, ObservedRunBuilder } from "../../../../support/observed-run.ts";
 
 /** In the steps, a digit is the entry with that index, which n0 sends to n1, and a letter is one that n2 gets. */
@@ -36,7 +35,7 @@ function catchUpText(steps: string): string | undefined {
       files: null,
       problem: null,
     },
-    { t: inEnglish, draw: ({ width }) => ({ svg: "<svg/>", width, height: 100 }) },
+    { draw: ({ width }) => ({ svg: "<svg/>", width, height: 100 }) },
   );
   const [block] = sections.find(({ kind }) => kind === "catchUp")?.blocks ?? [];
   return block?.kind === "paragraph" ? block.text : undefined;

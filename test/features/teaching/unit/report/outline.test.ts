@@ -11,7 +11,6 @@ import { toHtml } from "../../../../../src/features/teaching/report/to-html.ts";
 import { toMarkdown } from "../../../../../src/features/teaching/report/to-markdown.ts";
 import { withStudentInput } from "../../../../../src/features/teaching/report/with-student-input.ts";
 import type { RuleVerdict } from "../../../../../src/rules/checks/index.ts";
-import { inEnglish } from "../../../../../src/views/wording/sentences/index.ts";
 import { releasedReport } from "../../support/sample-reports.ts";
 import { blocksOf, ReportedRun, standardLab, textOf } from "./reported-run.ts";
 
@@ -175,7 +174,7 @@ test("a node that has named a leader has not named the winner of its later elect
     .run(1000);
   const whole = { history, members: simulator.members, run: 1, isAfterGap: false };
   const parts = toReportedParts([whole], () => ({ from: 0, to: history.count }));
-  const format = { t: inEnglish, nameOf: (id: string) => id };
+  const format = { nameOf: (id: string) => id };
   const output: QuotedOutput = Reflect.construct(QuotedOutput, [{ parts }, format]);
   const lastLineIfElectedAt = (seq: number) => {
     const winner = { part: parts[0] ?? assert.fail(), seq, address: "127.0.0.1:8000" };
@@ -242,8 +241,8 @@ test("of many faults, the main part has the first 16, and then only the crashes"
 
 test("without its appendix, a report keeps the answers to earlier questions", () => {
   const answer = (html: string, label: string) =>
-    withFieldText(html, { kind: "answer", label, repeats: 0 }, "So.", inEnglish);
-  const updated = withStudentInput(report, fieldsIn(answer(toHtml(report), "Why?")), inEnglish);
+    withFieldText(html, { kind: "answer", label, repeats: 0 }, "So.");
+  const updated = withStudentInput(report, fieldsIn(answer(toHtml(report), "Why?")));
   const main = withoutAppendix(answer(toHtml(updated), "How?"));
   assert.deepEqual(typedIn(main)?.answers.slice(-2), [
     { question: "Why?", answer: "So." },

@@ -1,7 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { reportOfRun } from "../../../../../src/features/teaching/report/report-of-run.ts";
-import { inEnglish } from "../../../../../src/views/wording/sentences/index.ts";
 import { unobservedStateNote } from "../../../../../src/views/wording/index.ts";
 import { savedOwnRun, type OwnRunPlan } from "../../support/saved-own-run.ts";
 
@@ -10,7 +9,6 @@ async function reportOf(plan: OwnRunPlan) {
   const { missing = [] } = opened.run.description;
   const run = { ...opened, missing, files: null, problem: null };
   return reportOfRun(run, {
-    t: inEnglish,
     draw: ({ width }) => ({ svg: "<svg/>", width, height: 100 }),
   });
 }
@@ -21,7 +19,7 @@ test("the report of own nodes names the program, and says what was not checked",
   assert.match(JSON.stringify(sections[1]), /the program “my-raft”, on the wire udp/);
   const leftOut = sections.find(({ heading }) => heading === "What this report leaves out");
   assert.deepEqual(leftOut?.blocks, [
-    { kind: "paragraph", text: `No client asked. ${unobservedStateNote(inEnglish)}` },
+    { kind: "paragraph", text: `No client asked. ${unobservedStateNote()}` },
   ]);
 });
 

@@ -1,7 +1,6 @@
 import { test } from "node:test";
 import { reportOfRun } from "../../../../../src/features/teaching/report/report-of-run.ts";
 import { lastIndex, termAt } from "../../../../../src/raft/index.ts";
-import { inEnglish } from "../../../../../src/views/wording/sentences/index.ts";
 import {
   fuzzClaims,
   leadsTerm,
@@ -19,7 +18,7 @@ function textsOfReport({ run }: SimulatedTruth, { seq }: TrueMoment): readonly s
   const about = { date: 0, run: { kind: "live" } } as const;
   const report = reportOfRun(
     { history, members, about, verdicts: new Map(), files: null, problem: null },
-    { t: inEnglish, draw: ({ width }) => ({ svg: "<svg/>", width, height: 100 }) },
+    { draw: ({ width }) => ({ svg: "<svg/>", width, height: 100 }) },
   );
   return [
     report.summary,

@@ -6,7 +6,6 @@ import { LabFolder } from "../../../../../src/sources/node-files/index.ts";
 import type { Report } from "../../../../../src/features/teaching/report/model.ts";
 import type { DrawPicture } from "../../../../../src/features/teaching/report/figure-renderer.ts";
 import { reportOfFiles } from "../../../../../src/features/teaching/report/report-of-files.ts";
-import { inEnglish } from "../../../../../src/views/wording/sentences/index.ts";
 import { appendixOf, blocksOf, textOf } from "./reported-run.ts";
 
 const sets = join(import.meta.dirname, "../../../../fixtures/raftos-sets");
@@ -23,7 +22,7 @@ function reportOn(set: string): Report {
     assert.equal(opened.picture.logTable.values, undefined, "logs do not say what was applied");
     return { svg: "<svg/>", width, height: 100 };
   };
-  return reportOfFiles(lab, { t: inEnglish, draw });
+  return reportOfFiles(lab, { draw });
 }
 
 test("files of raftos give logs, node outputs and files, and say what they cannot tell", () => {

@@ -10,7 +10,6 @@ import { toMarkdown } from "../../../../../src/features/teaching/report/to-markd
 import { initialMembers } from "../../../../../src/sources/scenario/index.ts";
 import { NodeOutputLines } from "../../../../../src/views/presenter/index.ts";
 import type { TraceEvent } from "../../../../../src/trace/index.ts";
-import { inEnglish } from "../../../../../src/views/wording/sentences/index.ts";
 import { appendixOf, blocksOf, defaultLab, ReportedRun, textOf } from "./reported-run.ts";
 import { longTest } from "../../../../support/long-test.ts";
 
@@ -376,7 +375,7 @@ test("a log that begins with a snapshot of the leader stands beside the others e
 });
 
 test("every run gets the questions of the lab, and none is answered", () => {
-  const questions = Object.values(labQuestions(inEnglish));
+  const questions = Object.values(labQuestions());
   for (const run of [defaultRun, new ReportedRun(3, 4).run(100)])
     assert.deepEqual(blocksOf(run.report(), "questions"), [{ kind: "questions", questions }]);
   assert(questions.every((text) => text.endsWith("?")));

@@ -8,7 +8,6 @@ import {
   type ReportOptions,
   type RunToReport,
 } from "../../../../../src/features/teaching/report/report-of-run.ts";
-import { inEnglish } from "../../../../../src/views/wording/sentences/index.ts";
 import { fairWeather, Simulator } from "../../../../../src/sources/simulator/index.ts";
 import { leaderIn } from "../../../../../src/trace/index.ts";
 
@@ -64,7 +63,6 @@ export class ReportedRun {
     const { verdicts } = this.#checker;
     const run = { history, members, about, verdicts, files: null, problem: null, ...changes };
     return reportOfRun(run, {
-      t: inEnglish,
       draw: ({ width }) => {
         return { svg: `<svg xmlns="http://www.w3.org/2000/svg"/>`, width, height: 100 };
       },

@@ -13,7 +13,6 @@ import { reportOfRun } from "../../../../../src/features/teaching/report/report-
 import { scriptEndAction, TraceEncoder } from "../../../../../src/trace/index.ts";
 import { loadPictureRenderer } from "../../../../../src/views/pictures/index.ts";
 import { NodeOutputLines } from "../../../../../src/views/presenter/index.ts";
-import { inEnglish } from "../../../../../src/views/wording/sentences/index.ts";
 import { ObservedRunBuilder } from "../../../../support/observed-run.ts";
 import { blocksOf } from "./reported-run.ts";
 
@@ -26,7 +25,7 @@ test("no sentence or picture of a report calls the end of a script a crash", asy
   const drawing = await loadPictureRenderer();
   const report = reportOfRun(
     { ...opened, files: null, problem: null },
-    { t: inEnglish, questions: ["Why?"], draw: (picture) => drawing.draw(picture) },
+    { questions: ["Why?"], draw: (picture) => drawing.draw(picture) },
   );
   assert.match(report.summary, /node1 finishes its script as leader, and node2 takes over/);
   assert.match(JSON.stringify(report), />script ended</);
@@ -36,7 +35,7 @@ test("no sentence or picture of a report calls the end of a script a crash", asy
 test("a node whose script has ended keeps its copies, though its saves are not recorded", () => {
   const report = reportOfRun(
     { ...opened, files: null, problem: null },
-    { t: inEnglish, draw: ({ width }) => ({ svg: "<svg/>", width, height: 100 }) },
+    { draw: ({ width }) => ({ svg: "<svg/>", width, height: 100 }) },
   );
   const table = blocksOf(report, "table").find(({ caption }) => caption === "Entries");
   assert.deepEqual(
@@ -47,7 +46,7 @@ test("a node whose script has ended keeps its copies, though its saves are not r
 
 test("the list of nodes says that a script has ended", () => {
   const { view } = opened.history;
-  assert.equal(nodeSummary(view.nodes.get("node1"), view, inEnglish).word, "script ended");
+  assert.equal(nodeSummary(view.nodes.get("node1"), view).word, "script ended");
 });
 
 test("a run that is saved from a moment after the end of a script can be read", async () => {

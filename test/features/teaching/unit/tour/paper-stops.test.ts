@@ -14,7 +14,6 @@ import {
   type RecordedTour,
   type TourStopId,
 } from "../../../../../src/features/teaching/tour/record-paper-tour.ts";
-import type { Translate } from "../../../../../src/views/wording/index.ts";
 
 function recorded(): RecordedTour {
   const steps = recordTour();
@@ -29,13 +28,7 @@ const { seqs, participants, members, events } = tour;
 const history = new History();
 for (const event of events) history.take(event);
 
-/** Fills in values as VS Code does. Checks that every placeholder has a value and every value a placeholder. */
-const t: Translate = (text, ...values) => {
-  const placeholders = new Set([...text.matchAll(/\{(\d+)\}/g)].map(([, index]) => Number(index)));
-  assert.equal(placeholders.size, new Set(values.keys()).size, text);
-  return text.replace(/\{(\d+)\}/g, (_, index: string) => String(values[Number(index)]));
-};
-const stops = paperTourStops(tour, (id) => id, t);
+const stops = paperTourStops(tour, (id) => id);
 
 function at(id: TourStopId): Moment {
   return history.moment(seqs[id]);
@@ -303,7 +296,7 @@ test("there are two elections, each with one candidate", () => {
 
 /** The right choice of the question at a stop. The next stop must show it. */
 function answerAt(id: TourStopId): string | undefined {
-  const beats = paperTourBeats(tour, (name) => name, t, true);
+  const beats = paperTourBeats(tour, (name) => name, true);
   const asked = beats.find(({ seq }) => seq === seqs[id])?.question;
   assert(asked, id);
   const answer = beats.find(({ seq, isAnswer }) => isAnswer && seq > seqs[id]);

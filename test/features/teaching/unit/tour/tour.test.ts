@@ -6,10 +6,9 @@ import {
   tourTakeaways,
   tourTexts,
 } from "../../../../../src/features/teaching/tour/index.ts";
-import { inEnglish } from "../../../../../src/views/wording/sentences/index.ts";
 import { beatFacts, type BeatFacts } from "../../../../support/beat-facts.ts";
 
-const beats = (await Promise.all(tourSources(inEnglish).map(beatFacts))).flat();
+const beats = (await Promise.all(tourSources().map(beatFacts))).flat();
 
 const [led, crashed] = ["leader follower follower", "down follower follower"];
 const twoLeaders = "leader follower follower leader follower";
@@ -279,7 +278,7 @@ test("every expectation of the tour's scenarios holds, and only the last one bre
 
 test("the tour has at most 60 beats and 750 words, 14 a beat by the median and never over 22", () => {
   const lengths = beats.map(({ text }) => wordsIn(text)).toSorted((one, other) => one - other);
-  const all = [...beats.map(({ text }) => text), ...tourTakeaways(inEnglish)].join(" ");
+  const all = [...beats.map(({ text }) => text), ...tourTakeaways()].join(" ");
   assert(35 <= lengths.length && lengths.length <= 60, `${lengths.length} beats`);
   assert(wordsIn(all) <= 750, `${wordsIn(all)} words`);
   assert((lengths[Math.floor(lengths.length / 2)] ?? Infinity) <= 14);

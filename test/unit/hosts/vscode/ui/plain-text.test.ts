@@ -4,7 +4,6 @@ import { join } from "node:path";
 import { test } from "node:test";
 import { escapeUiText } from "../../../../../src/hosts/vscode/ui/plain-text.ts";
 import { paperTiming } from "../../../../../src/raft/index.ts";
-import { inEnglish } from "../../../../../src/views/wording/sentences/index.ts";
 import { fairWeather, Simulator } from "../../../../../src/sources/simulator/index.ts";
 import { emptyView, leaderIn, viewAfter } from "../../../../../src/trace/index.ts";
 import { withFeatureFolders } from "../../../../support/source-folders.ts";
@@ -92,7 +91,7 @@ test("the status bar shows a name as text", () => {
   const { text } = statusBarContent({
     view,
     leader: leaderIn(view),
-    format: { t: inEnglish, nameOf: () => "$(zap)" },
+    format: { nameOf: () => "$(zap)" },
   });
   assertPlain(text, "$(zap)");
 });

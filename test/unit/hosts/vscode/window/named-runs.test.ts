@@ -11,7 +11,6 @@ import { checkLabProgress } from "../../../../features/teaching/support/check-la
 import { clusterSituation } from "../../../../../src/features/teaching/vscode/checklist/cluster-status.ts";
 import type { Run } from "../../../../../src/run/index.ts";
 import { RandomGenerator } from "../../../../../src/sources/simulator/index.ts";
-import { inEnglish } from "../../../../../src/views/wording/sentences/index.ts";
 import { finishedRun } from "../../../../support/finished-run.ts";
 import { lessonRun, lessonText } from "../../../../support/lesson-run.ts";
 import { startReplayedCluster } from "../../../../support/replayed-cluster.ts";
@@ -108,7 +107,7 @@ async function checkWindow(lab: ManualLab, { item, view }: ReturnType<typeof ope
     ? `${lab.lab.runs.of(running.run)?.name} (simulated)`
     : undefined;
   const now = { isTourTaken: true, ...clusterSituation(lab.lab) };
-  const { note } = createChecklist(progress, now, inEnglish).checklist;
+  const { note } = createChecklist(progress, now).checklist;
   const restart = () => lab.run("raftLab.restartNode", undefined, calledBy("notification"));
   const open = () =>
     Reflect.apply(liveClusterCommands["raftLab.openReplicatedLog"], undefined, [
@@ -254,7 +253,7 @@ test("a branch leads back to its original only while that is open", () =>
     showOpened(lab, "a.rafttrace", others.saved);
     await press(lab, "goOnFromHere");
     const branch = lab.lab.runs.of(lab.lab.front?.run) ?? assert.fail();
-    const wayBack = () => runNotice(branch.run, lab.lab, inEnglish)?.wayBack?.label;
+    const wayBack = () => runNotice(branch.run, lab.lab)?.wayBack?.label;
     assert.equal(wayBack(), "Back to the Original");
     lab.panel.showOtherRun(others.saved);
     await press(lab, "closeRun");

@@ -2,7 +2,7 @@ import assert from "node:assert/strict";
 import { test, type TestContext } from "node:test";
 import type { Member } from "../../../../../src/cluster/index.ts";
 import type { Lab } from "../../../../../src/commands/index.ts";
-import { createNameLookup, inEnglish } from "../../../../../src/views/wording/sentences/index.ts";
+import { createNameLookup } from "../../../../../src/views/wording/sentences/index.ts";
 import { crashed, members, viewOf, type Happening } from "../../../commands/cluster/three-nodes.ts";
 import { standInForVscode } from "../vscode-stand-in.ts";
 
@@ -19,7 +19,7 @@ function busyWindow(context: TestContext) {
   Object.assign(vscode.window, { createTreeView: () => view });
   const [changed, happened] = [new vscode.EventEmitter<void>(), new vscode.EventEmitter<void>()];
   const watch = { view: viewOf() };
-  const format = { t: inEnglish, nameOf: createNameLookup(members) };
+  const format = { nameOf: createNameLookup(members) };
   // The stand-in has only what the tree uses.
   const lab = {
     state: { kind: "running" },

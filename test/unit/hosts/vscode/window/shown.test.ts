@@ -12,10 +12,9 @@ standInForVscode();
 const { changedNodes, clusterSpeedText, nodeRow } =
   await import("../../../../../src/hosts/vscode/window/node-row.ts");
 const { statusBarContent } = await import("../../../../../src/hosts/vscode/window/status.ts");
-const { inEnglish, createNameLookup } =
-  await import("../../../../../src/views/wording/sentences/index.ts");
+const { createNameLookup } = await import("../../../../../src/views/wording/sentences/index.ts");
 
-const format = { t: inEnglish, nameOf: createNameLookup(members) };
+const format = { nameOf: createNameLookup(members) };
 
 function rowOf(id: NodeId, view: ClusterView) {
   const member = members.find((each) => each.id === id);

@@ -6,7 +6,6 @@ import { History } from "../../../../../src/run/history/index.ts";
 import { paperTiming } from "../../../../../src/raft/index.ts";
 import { fairWeather, Simulator } from "../../../../../src/sources/simulator/index.ts";
 import { leaderIn } from "../../../../../src/trace/index.ts";
-import { inEnglish } from "../../../../../src/views/wording/sentences/index.ts";
 
 test("the sentence of the landing page follows what the visitor does to the cluster", () => {
   const simulator = new Simulator({ seed: 7, size: 3, timing: paperTiming, weather: fairWeather });
@@ -16,7 +15,7 @@ test("the sentence of the landing page follows what the visitor does to the clus
   const seenAfter = (millis: number, action?: Action) => {
     if (action !== undefined) simulator.act(`a${history.count}`, action);
     simulator.runUntil(simulator.now + millis);
-    return landingPicture({ history, members: simulator.members }, inEnglish);
+    return landingPicture({ history, members: simulator.members });
   };
   assert.match(seenAfter(0).text, /The nodes elect a leader/);
   const led = seenAfter(2000);

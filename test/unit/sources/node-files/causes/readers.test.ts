@@ -5,7 +5,6 @@ import {
   defaultTask,
 } from "../../../../../src/features/teaching/marking/index.ts";
 import { reportOfFiles } from "../../../../../src/features/teaching/report/report-of-files.ts";
-import { inEnglish } from "../../../../../src/views/wording/sentences/index.ts";
 import { checkTextOf, firstLocationsIn } from "../../../../logs/first-locations.ts";
 import { blocksOf } from "../../../../features/teaching/unit/report/reported-run.ts";
 import { lab, log, members, nodeOutput, one, three, two } from "../lab.ts";
@@ -30,7 +29,7 @@ function labWith(changed: Texts) {
 const draw = ({ width }: { width: number }) => ({ svg: "<svg/>", width, height: 100 });
 
 function reportWith(changed: Texts) {
-  return reportOfFiles(labWith(changed), { t: inEnglish, draw });
+  return reportOfFiles(labWith(changed), { draw });
 }
 
 function marksWith(changed: Texts) {
@@ -110,7 +109,7 @@ test("nor does a blank last line in a log of raftos change the marks or the repo
     const folder = lab({ [one.log]: log(entries), [two.log]: log(entries) + end });
     return [
       checkSubmission({ lab: folder, folder: "", run: null }, defaultTask),
-      reportOfFiles(folder, { t: inEnglish, draw }),
+      reportOfFiles(folder, { draw }),
     ];
   };
   assert.deepEqual(outcomeWith("\n"), outcomeWith(""));

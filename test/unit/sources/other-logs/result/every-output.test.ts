@@ -7,7 +7,6 @@ import { buildLoggedRun } from "../../../../../src/features/program-logs/playbac
 import { findInFolder } from "../../../../../src/sources/node-files/node/index.ts";
 import type { RunDoubt } from "../../../../../src/sources/other-logs/result/run-doubts.ts";
 import { leaderTablesFromLogs } from "../../../../../src/features/teaching/report/file-output.ts";
-import { createTranslator } from "../../../../../src/views/wording/index.ts";
 import { runCommandOnFiles, vaultLogOf } from "../../../../support/vault-logs.ts";
 import { hoverText } from "../../node-files/lab.ts";
 import { a, b, c, describedWins, wins } from "../log-builders.ts";
@@ -75,7 +74,7 @@ for (const [kind, inputs] of Object.entries(cases)) {
         assert(shown.includes(doubt.summary), `${output}: ${shown}`);
       assert(run.doubt.includes(doubt.detail), run.doubt);
       assert(hover.includes(doubt.detail), hover);
-      const [table] = leaderTablesFromLogs(lab.analysis().view, { t: createTranslator({}) });
+      const [table] = leaderTablesFromLogs(lab.analysis().view);
       assert(run.leaders.length === 0 || table?.caption.includes(doubt.summary), table?.caption);
     });
   }

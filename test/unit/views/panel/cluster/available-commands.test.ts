@@ -3,17 +3,15 @@ import { test } from "node:test";
 import { nodeActions } from "../../../../../src/views/panel/inspector/model.ts";
 import type { PanelPicture, SourceInfo } from "../../../../../src/views/panel/protocol/protocol.ts";
 import { toolsOf } from "../../../../../src/views/panel/toolbar/toolbar-tools.ts";
-import { createTranslator } from "../../../../../src/views/wording/index.ts";
 import { liveSource } from "../../../../support/sources.ts";
 import { node, picture } from "../pictures.ts";
 
-const t = createTranslator({});
 const about = { kind: "ownNodes", name: "raft", wire: "grpc" } as const;
 const source: SourceInfo = { ...liveSource, about, isObserved: true };
 const live = picture([node("n1"), node("n2", { life: "crashed" })], { source });
 
 function tools(shown: PanelPicture): readonly string[] {
-  const { cluster, time, bookmarks, files, run } = toolsOf(shown, null, undefined, t);
+  const { cluster, time, bookmarks, files, run } = toolsOf(shown, null, undefined);
   const all = [cluster, time, bookmarks, files, run].flat();
   return all.filter(({ isEnabled }) => isEnabled).map(({ command }) => command);
 }
@@ -24,7 +22,7 @@ test("a student's own nodes have the tools that work with them, and no pause", (
   const offered = [...wanted, ...unwanted].filter((command) => tools(live).includes(command));
   assert.deepEqual(offered, wanted);
   assert.deepEqual(
-    nodeActions(node("n1"), live, t).map(({ text }) => text),
+    nodeActions(node("n1"), live).map(({ text }) => text),
     ["Crash", "Isolate", "Submit Here"],
   );
 });

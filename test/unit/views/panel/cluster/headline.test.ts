@@ -14,12 +14,10 @@ import {
   currentEventText,
   headlineText,
 } from "../../../../../src/views/panel/cluster/headline.ts";
-import { createTranslator } from "../../../../../src/views/wording/index.ts";
 import { diagnosis } from "../../../../support/diagnoses.ts";
 import { stoppedSource } from "../../../../support/sources.ts";
 import { node, nodeWithEntries, picture, wholeHeadline } from "../pictures.ts";
 
-const t = createTranslator({});
 const sentence = (nodes: readonly NodePicture[]) => wholeHeadline(picture(nodes));
 const leading = { role: "leader", currentTerm: 4 } as const;
 
@@ -53,10 +51,10 @@ test("it shows two sentences, of which the event of a past moment is one", () =>
     nodeWithEntries("n3", 8, 8),
   ]);
   const notes = ["Uncommitted entries: 2 waiting.", "node2 is down."];
-  assert.deepEqual(createHeadline(shown, t).notes, notes);
+  assert.deepEqual(createHeadline(shown).notes, notes);
   const event = { seq: 6, time: 0, icon: "crash", text: "node2 crashed", section: "" } as const;
   const clock = { ...shown.clock, position: "past" } as const;
-  assert.deepEqual(createHeadline({ ...shown, event, clock }, t).notes, notes.slice(0, 1));
+  assert.deepEqual(createHeadline({ ...shown, event, clock }).notes, notes.slice(0, 1));
 });
 
 test("of many that lag it says how many", () => {
@@ -120,7 +118,7 @@ test("a finding comes first, once it has happened, and of several the one that s
   const at = (seq: number) => {
     const shown = picture([node("n1")], { findings: [finding, failed] });
     const clock = { ...shown.clock, seq };
-    return headlineText(createHeadline({ ...shown, clock }, t), t);
+    return headlineText(createHeadline({ ...shown, clock }));
   };
   assert.match(
     at(7),
@@ -139,7 +137,7 @@ test("the sentence about a student's program names no rule by its id", () => {
   const shown = picture([node("n1")], { findings: [finding] });
   const observed = { ...shown, source: { ...shown.source, isObserved: true } };
   assert.match(
-    headlineText(createHeadline(observed, t), t),
+    headlineText(createHeadline(observed)),
     /^A rule of Raft is broken\. node 2 votes twice\./,
   );
 });
@@ -152,7 +150,7 @@ test("an event is told beside the sentence, unless that is what the sentence tel
     const shown = { ...picture([node("n1")]), event };
     const at = (seq: number) => {
       const moment = { ...shown, findings: [finding], clock: { ...shown.clock, seq } };
-      return currentEventText(moment, createHeadline(moment, t));
+      return currentEventText(moment, createHeadline(moment));
     };
     assert.equal(at(5), text);
     assert.equal(at(6), null);
@@ -162,8 +160,8 @@ test("an event is told beside the sentence, unless that is what the sentence tel
 test("of a cluster that has stopped it says so, but not of its past", () => {
   const shown = picture([node("n1")], { source: stoppedSource });
   const past = { ...shown, clock: { ...shown.clock, position: "past" } } as const;
-  assert.match(headlineText(createHeadline(shown, t), t), /^The cluster has stopped\./);
-  assert.match(headlineText(createHeadline(past, t), t), /^No leader\./);
+  assert.match(headlineText(createHeadline(shown)), /^The cluster has stopped\./);
+  assert.match(headlineText(createHeadline(past)), /^No leader\./);
 });
 
 test("in an election it counts the votes of the newest term", () => {
@@ -217,7 +215,7 @@ test("a leader of an older term is told to be stale", () => {
     nodeWithEntries("n3", 2, 1, { currentTerm: 4 }),
   ];
   assert.match(sentence(nodes), /node1 is a stale leader of term 3\./);
-  assert.equal(shownRoleText(nodes[0] ?? node("n1"), picture(nodes), t), "stale leader");
+  assert.equal(shownRoleText(nodes[0] ?? node("n1"), picture(nodes)), "stale leader");
 });
 
 test("a leader with a majority is not stale, though a node that was cut off is in a newer term", () => {
@@ -227,23 +225,9 @@ test("a leader with a majority is not stale, though a node that was cut off is i
     nodeWithEntries("n3", 2, 1, { role: "candidate", currentTerm: 30 }),
   ];
   const [first = node("n1")] = nodes;
-  assert.equal(shownRoleText(first, picture(nodes), t), "leader");
+  assert.equal(shownRoleText(first, picture(nodes)), "leader");
   const later = nodes.map((each) => (each.id === "n2" ? { ...each, currentTerm: 30 } : each));
-  assert.equal(shownRoleText(first, picture(later), t), "stale leader");
-});
-
-test("a translation takes the place of the English text; placeholders are filled in", () => {
-  const german = createTranslator({ "{0} leads": "{0} führt" });
-  assert.equal(german("{0} leads", "n1"), "n1 führt");
-  assert.equal(german("Other {0}", 3), "Other 3");
-  assert.equal(german("{0} and {1}", "a"), "a and {1}");
-  assert.equal(createTranslator({ toString: "x" })("constructor"), "constructor");
-});
-
-test("the same translations give the same function, by which views know that nothing changed", () => {
-  const strings = {};
-  assert.equal(createTranslator(strings), createTranslator(strings));
-  assert.notEqual(createTranslator(strings), createTranslator({}));
+  assert.equal(shownRoleText(first, picture(later)), "stale leader");
 });
 
 test("a timer is a part of the longest timeout, a leader's of its heartbeat", () => {
@@ -266,7 +250,7 @@ test("a timer is a part of the longest timeout, a leader's of its heartbeat", ()
 test("a screen reader hears what a node is", () => {
   const nodes = [nodeWithEntries("n1", 14, 12, leading)];
   assert.equal(
-    nodeLabel(nodes[0] ?? node("n1"), picture(nodes), t),
+    nodeLabel(nodes[0] ?? node("n1"), picture(nodes)),
     "node1, leader, term 4, log up to 14, committed up to 12",
   );
 });
@@ -288,7 +272,7 @@ test("§6: what can be lost is counted by the configuration, and learners are to
     "node1 leads term 4. The cluster can survive 1 crash. node4 and node5 are learners. Committed up to index 3.",
   );
   const whole = picture(nodes);
-  const roles = nodes.map((each) => shownRoleText(each, whole, t));
+  const roles = nodes.map((each) => shownRoleText(each, whole));
   assert.deepEqual(roles, ["leader", "follower", "follower", "learner", "learner"]);
 });
 
@@ -324,10 +308,10 @@ test("§6: the votes of a candidate are counted by its own configuration, of bot
   const candidate = node("n1", { role: "candidate", currentTerm: 4, ballots, configuration });
   const others = ["n2", "n3", "n4", "n5"].map((id) => node(id, { configuration }));
   const whole = picture([candidate, ...others]);
-  assert.equal(shownRoleText(candidate, whole, t, { showsVotes: false }), "candidate");
-  assert.equal(shownRoleText(candidate, whole, t), "candidate · 1/2 and 2/2 votes");
+  assert.equal(shownRoleText(candidate, whole, { showsVotes: false }), "candidate");
+  assert.equal(shownRoleText(candidate, whole), "candidate · 1/2 and 2/2 votes");
   assert.match(
-    headlineText(createHeadline(whole, t), t),
+    headlineText(createHeadline(whole)),
     /with 1 of 2 required votes from the new members and 2 of 2 from the old\./,
   );
 });
@@ -343,17 +327,17 @@ test("a node that nobody has taken in is no member, and counts for nothing", () 
     "node1 leads term 4. The cluster can survive 1 crash. Committed up to index 3.",
   );
   const [, , , late = node("n4")] = nodes;
-  assert.equal(shownRoleText(late, picture(nodes), t), "not a member");
+  assert.equal(shownRoleText(late, picture(nodes)), "not a member");
 });
 
 test("what a node kept in memory is lost with it, what is on its disk is told as that", () => {
   const nodes = [nodeWithEntries("n1", 1, 1, { life: "crashed", currentTerm: 4 })];
   const [down] = nodes;
   assert(down !== undefined);
-  assert.equal(nodeLabel(down, picture(nodes), t), "node1, crashed, on disk: term 4, log up to 1");
-  assert.equal(timerText(down, picture(nodes), 0, t), "keeps log up to 1");
+  assert.equal(nodeLabel(down, picture(nodes)), "node1, crashed, on disk: term 4, log up to 1");
+  assert.equal(timerText(down, picture(nodes), 0), "keeps log up to 1");
   assert.equal(
-    timerText(nodeWithEntries("n1", 2, 2, { life: "crashed" }), picture(nodes), 0, t),
+    timerText(nodeWithEntries("n1", 2, 2, { life: "crashed" }), picture(nodes), 0),
     "keeps log up to 2",
   );
 });
@@ -391,6 +375,6 @@ test("a candidate without ballots shows no count, and a stale leader does not de
     }),
     nodeWithEntries("n3", 5, 5, { currentTerm: 5, ...having("n1", "n2", "n3") }),
   ];
-  const roles = nodes.slice(1).map((each) => shownRoleText(each, picture(nodes), t));
+  const roles = nodes.slice(1).map((each) => shownRoleText(each, picture(nodes)));
   assert.deepEqual(roles, ["candidate", "follower"]);
 });

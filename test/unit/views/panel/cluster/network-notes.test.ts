@@ -5,12 +5,8 @@ import type {
   NodePicture,
   PanelPicture,
 } from "../../../../../src/views/panel/protocol/protocol.ts";
-import { createTranslator } from "../../../../../src/views/wording/index.ts";
 import { nodeWithEntries, picture, wholeHeadline } from "../pictures.ts";
 
-// Tests the sentence at the top for a network with cut or faulty links.
-
-const t = createTranslator({});
 const leading = { role: "leader", currentTerm: 4 } as const;
 const ids = ["n1", "n2", "n3", "n4", "n5"];
 
@@ -138,7 +134,7 @@ test("late and lost messages are told by where they are", () => {
 test("a link says how it is, each way where the two differ", () => {
   const shown = picture(nodes(), { cutLinks: cuts("n1-n2", "n3>n4") });
   const label = (from: string, to: string) => {
-    return linkLabel(shown, { from, to }, (id) => id.replace("n", "node"), t);
+    return linkLabel(shown, { from, to }, (id) => id.replace("n", "node"));
   };
   assert.equal(label("n1", "n2"), "Link between node1 and node2: cut: no messages get through");
   assert.equal(

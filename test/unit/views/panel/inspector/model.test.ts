@@ -8,7 +8,6 @@ import {
   tabOf,
 } from "../../../../../src/views/panel/inspector/model.ts";
 import type { EventLine, PanelPicture } from "../../../../../src/views/panel/protocol/protocol.ts";
-import { createTranslator } from "../../../../../src/views/wording/index.ts";
 import type { Member } from "../../../../../src/cluster/index.ts";
 import { liveSource, stoppedSource } from "../../../../support/sources.ts";
 import { flight, nodeWithEntries, picture } from "../pictures.ts";
@@ -73,13 +72,12 @@ test("arrows go round the tabs, Home and End to the first and the last", () => {
 });
 
 test("a message says how long it still takes, and how it ended once that time has come", () => {
-  const t = createTranslator({});
-  assert.equal(formatMessageStatus(sent, 150, t), "in flight, 50 ms left");
-  assert.equal(formatMessageStatus(sent, 199.8, t), "about to arrive");
+  assert.equal(formatMessageStatus(sent, 150), "in flight, 50 ms left");
+  assert.equal(formatMessageStatus(sent, 199.8), "about to arrive");
   const ended = { ...sent, end: { time: 190, how: "cut" } } as const;
-  assert.equal(formatMessageStatus(ended, 150, t), "in flight, 50 ms left");
-  assert.equal(formatMessageStatus(ended, 190, t), "lost: the link is cut");
-  assert.equal(formatMessageStatus(sent, 50, t), "not sent yet");
+  assert.equal(formatMessageStatus(ended, 150), "in flight, 50 ms left");
+  assert.equal(formatMessageStatus(ended, 190), "lost: the link is cut");
+  assert.equal(formatMessageStatus(sent, 50), "not sent yet");
 });
 
 function line(text: string, section = ""): EventLine {
@@ -98,7 +96,7 @@ test("a node has three buttons, which are enabled as far as they can act", () =>
   ];
   const offered = (id: string, source: PanelPicture["source"]) => {
     const node = nodes.find((each) => each.id === id) ?? assert.fail();
-    return nodeActions(node, picture(nodes, { source }), createTranslator({}))
+    return nodeActions(node, picture(nodes, { source }))
       .filter(({ isEnabled }) => isEnabled)
       .map(({ command }) => command)
       .join(" ");

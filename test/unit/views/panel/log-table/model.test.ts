@@ -12,7 +12,6 @@ import {
   rowNotes,
   stateMachineValueTexts,
 } from "../../../../../src/views/panel/log-table/labels.ts";
-import { inEnglish } from "../../../../../src/views/wording/sentences/index.ts";
 import { node as pictured, picture } from "../pictures.ts";
 
 // A log is written as its terms, one digit each. After it come other facts about the node.
@@ -166,7 +165,7 @@ test("a stale leader's entry never stands over 'committed'", () => {
     "4-4 committed",
   ]);
   assert.deepEqual(
-    model.rows.map((row) => rowNotes(row, inEnglish)[0] ?? ""),
+    model.rows.map((row) => rowNotes(row)[0] ?? ""),
     ["to be deleted", "", ""],
   );
 });
@@ -212,14 +211,14 @@ test("a row says that its node is down, and that it is behind if it lacks a comm
     n6: { ...follows("111", 3), life: "crashed" },
   });
   assert.deepEqual(
-    rows.map((row) => rowNotes(row, inEnglish)[0] ?? ""),
+    rows.map((row) => rowNotes(row)[0] ?? ""),
     ["", "", "2 behind", "crashed, 3 behind", "crashed", "crashed, 1 behind"],
   );
 });
 
 test("values keep their order, and with little room the newest stays", () => {
   const texts = (isComplete: boolean, ...all: readonly string[]) =>
-    stateMachineValueTexts({ texts: all, isComplete }, inEnglish);
+    stateMachineValueTexts({ texts: all, isComplete });
   assert.deepEqual(texts(true, "y: 2", "x: 1"), ["x: 1, y: 2", "y: 2 …"]);
   assert.deepEqual(
     [texts(true), texts(false), texts(false, "x: 1")],
@@ -262,7 +261,7 @@ test("the row of several nodes promises no more than the one that is furthest be
 });
 
 function brackets(of: typeof commitBrackets, model: LogTableModel): readonly string[] {
-  return of(model, inEnglish).map(({ from, to, texts }) => `${from + 1}-${to} ${texts[0]}`);
+  return of(model).map(({ from, to, texts }) => `${from + 1}-${to} ${texts[0]}`);
 }
 
 type NodeSpec = Partial<NodePicture> & { readonly log: string };

@@ -6,7 +6,6 @@ import {
 } from "../../../../../src/views/panel/log-table/scrolling.ts";
 import { cellLabel } from "../../../../../src/views/panel/log-table/labels.ts";
 import { logTableModel } from "../../../../../src/views/panel/log-table/model.ts";
-import { createTranslator } from "../../../../../src/views/wording/index.ts";
 import { nodeWithEntries, picture } from "../pictures.ts";
 
 const state = { first: null, last: 100, fit: 20 };
@@ -93,8 +92,7 @@ test("a cell is named by index, term, node and status", () => {
   const model = logTableModel(picture(nodes, { logTable }));
   const [row, other] = model.rows;
   assert(row !== undefined && other !== undefined);
-  const t = createTranslator({});
-  const label = cellLabel(model, row, 0, { name: "n1", t });
+  const label = cellLabel(model, row, 0, { name: "n1" });
   assert.equal(label, "index 13, x=1, term 3, on n1: uncommitted, not durable");
-  assert.equal(cellLabel(model, other, 1, { name: "n2", t }), "index 14, on n2: missing");
+  assert.equal(cellLabel(model, other, 1, { name: "n2" }), "index 14, on n2: missing");
 });

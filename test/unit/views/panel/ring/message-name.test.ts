@@ -2,7 +2,6 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { FlightPicture } from "../../../../../src/views/panel/protocol/protocol.ts";
 import { messageName } from "../../../../../src/views/panel/ring/message-name.ts";
-import { createTranslator } from "../../../../../src/views/wording/index.ts";
 import { flight, node } from "../pictures.ts";
 
 const nodes = [
@@ -11,7 +10,7 @@ const nodes = [
 ];
 
 function nameOf(more: Partial<FlightPicture>): string {
-  return messageName(flight(1, more), { nodes }, createTranslator({}));
+  return messageName(flight(1, more), { nodes });
 }
 
 test("a message that matters has a name, and a heartbeat has none", () => {

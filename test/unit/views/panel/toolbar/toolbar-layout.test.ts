@@ -4,10 +4,8 @@ import type { PanelPicture, Selection } from "../../../../../src/views/panel/pro
 import { selectionTools } from "../../../../../src/views/panel/toolbar/selection-tools.ts";
 import { toolbarLayout } from "../../../../../src/views/panel/toolbar/toolbar-layout.ts";
 import { toolsOf, type Tool } from "../../../../../src/views/panel/toolbar/toolbar-tools.ts";
-import { createTranslator } from "../../../../../src/views/wording/index.ts";
 import { node, picture } from "../pictures.ts";
 
-const t = createTranslator({});
 const live = picture([node("n1"), node("n2"), node("n3")]);
 const crashed = (id: string) => node(id, { life: "crashed" });
 const widths = [300, 373, 420, 640, 900, 1300];
@@ -18,7 +16,7 @@ function layoutOf(
   showsDetails = false,
   selection: Selection | null = null,
 ) {
-  const tools = toolsOf(shown, selection, selectionTools(selection, shown, t), t);
+  const tools = toolsOf(shown, selection, selectionTools(selection, shown));
   const textWidth = (text: string) => 6 * text.length;
   return toolbarLayout(tools, {
     width,
@@ -109,7 +107,7 @@ test("the menu of a narrow panel is short, until Details adds every other tool",
   const { client, actions, player, menu } = layoutOf(live, 260, true);
   const enabled = (tools: readonly Tool[]) =>
     new Set(commandsOf(tools.filter(({ isEnabled }) => isEnabled)));
-  const { cluster, time, bookmarks, files, run } = toolsOf(live, null, undefined, t);
+  const { cluster, time, bookmarks, files, run } = toolsOf(live, null, undefined);
   assert.deepEqual(
     enabled([client, actions, player, ...menu].flat()),
     enabled([cluster, time, bookmarks, files, run].flat()),
@@ -153,7 +151,7 @@ test("Details adds its buttons after the others", () => {
 
 test("Heal is offered while anything is cut, slow or lossy at the moment shown, also in the past", () => {
   const hasHeal = (more: Partial<PanelPicture>) =>
-    toolsOf({ ...live, ...more }, null, undefined, t).heal !== undefined;
+    toolsOf({ ...live, ...more }, null, undefined).heal !== undefined;
   const cutLinks = [{ from: "n1", to: "n2" }];
   const fault = { from: null, to: null, delay: { min: 0, max: 0 }, loss: 0 };
   assert(

@@ -203,7 +203,7 @@ test("nobody who does not look costs anything, and a long past costs others no t
   const posted: NodeOutputUpdate[] = [];
   const slices: number[] = [];
   let [time, isVisible, left] = [0, false, 5];
-  const update: NodeOutputUpdate = { kind: "closed", why: "noCluster", strings: {} };
+  const update: NodeOutputUpdate = { kind: "closed", why: "noCluster" };
   const session = {
     read(isLate: () => boolean): boolean {
       const begin = time;
@@ -253,7 +253,7 @@ test("while a past is played, the node output is looked at a few times a second"
   const session = { read: () => true, nextUpdate: () => void looks++ };
   const pump = new NodeOutputPump({
     shown: () => ({ session, moment: { seq: 0, isPast: true }, isPlaying: true }),
-    closed: () => ({ kind: "closed", why: "noCluster", strings: {} }),
+    closed: () => ({ kind: "closed", why: "noCluster" }),
     post: () => Promise.resolve(),
     isVisible: () => true,
     failed: (error) => assert.fail(String(error)),

@@ -25,7 +25,6 @@ import {
   type FormattedEpisode,
 } from "../../../../../src/views/presenter/panel/episode-rows.ts";
 import { textWithReason } from "../../../../../src/views/presenter/panel/row-reasons.ts";
-import { inEnglish } from "../../../../../src/views/wording/sentences/index.ts";
 import { runsFewerCases } from "../../../../support/case-count.ts";
 import { badgeOracles } from "../../../../support/claims/badge-oracles.ts";
 import { fateOracles, verdictOracles } from "../../../../support/claims/entry-oracles.ts";
@@ -48,7 +47,7 @@ import { stepTexts } from "../../../../../src/views/wording/narrator/index.ts";
 
 // Every claim of the panel has an oracle in test/support/claims. This test asks them about runs with random faults.
 
-const format = { t: inEnglish, nameOf: (id: string) => id.replace("n", "node") };
+const format = { nameOf: (id: string) => id.replace("n", "node") };
 
 const oracles = {
   forecast: forecastOracles,
@@ -301,8 +300,8 @@ function checkBadges(picture: PanelPicture, shown: Shown, tally: Tally): void {
 
 function checkTitle(picture: PanelPicture, shown: Shown, tally: Tally): void {
   const { truth, now } = shown;
-  const headline = createHeadline(picture, inEnglish);
-  const text = headlineText(headline, inEnglish);
+  const headline = createHeadline(picture);
+  const text = headlineText(headline);
   assert(headline.notes.length <= 2 && !/\. \d/.test(text), text);
   const leader = newestLeaderAt(now);
   if (text.startsWith("No leader")) {
@@ -324,7 +323,7 @@ function checkTitle(picture: PanelPicture, shown: Shown, tally: Tally): void {
 
 function checkSides(picture: PanelPicture, shown: Shown, tally: Tally): void {
   const { truth, now } = shown;
-  for (const { nodes, label } of labelledSides(picture, inEnglish)) {
+  for (const { nodes, label } of labelledSides(picture)) {
     const others = now.members.filter((id) => !nodes.includes(id));
     assert(nodes.every((one) => others.every((other) => now.cuts.has(`${one} ${other}`))));
     const up = nodes.filter((id) => now.states.has(id)).length;
@@ -380,7 +379,7 @@ function checkRun(seed: number, tally: Tally): void {
     // A continued cluster has no last entry, and the run of another program has no tally.
     const { last: _, ...continued } = update.picture.entryTally;
     const notes = [picture.entryTally, continued, null].flatMap((entryTally) =>
-      clusterNotes({ ...picture, entryTally }, inEnglish),
+      clusterNotes({ ...picture, entryTally }),
     );
     for (const { claim, text } of new Map(notes.map((note) => [note.text, note])).values())
       tally.add(

@@ -5,7 +5,6 @@ import {
   currentEventText,
 } from "../../../../../src/views/panel/cluster/headline.ts";
 import { episodeItems } from "../../../../../src/views/panel/events/list-items.ts";
-import { inEnglish } from "../../../../../src/views/wording/sentences/index.ts";
 import { SampleCluster, samples } from "../../../../support/sample-pictures.ts";
 import {
   elected,
@@ -280,7 +279,7 @@ test("a change of the members begins with its request, and is in the headline un
   for (let seq = from; seq <= end + 1; seq++) {
     cluster.session.seek(seq);
     const picture = pictureOf(cluster);
-    const headline = createHeadline(picture, inEnglish);
+    const headline = createHeadline(picture);
     assert.doesNotMatch(
       `${currentEventText(picture, headline)} ${headline.notes.join()}`,
       /is added|is down/,
@@ -633,7 +632,7 @@ test("a leader stays stale after its successor has crashed, and can be elected a
   cluster.run(5);
   cluster.session.select({ kind: "node", node: "n1" });
   const picture = pictureOf(cluster);
-  const { title, notes } = createHeadline(picture, inEnglish);
+  const { title, notes } = createHeadline(picture);
   assert.equal(picture.nodes[0]?.role, "leader");
   assert.equal(title, "No leader.");
   assert.match(notes[0] ?? "", /^x=1 can be lost: /);

@@ -5,7 +5,6 @@ import { selectionDetail } from "../../../../../src/views/presenter/panel/select
 import {
   clientResponseText,
   forecastTexts,
-  inEnglish,
 } from "../../../../../src/views/wording/sentences/index.ts";
 import {
   isDoomed,
@@ -36,7 +35,7 @@ interface Context {
   readonly history: History;
 }
 
-const format = { t: inEnglish, nameOf: (id: string) => id.replace("n", "node") };
+const format = { nameOf: (id: string) => id.replace("n", "node") };
 
 /** The numbers of the nodes that a text names. */
 function nodesIn(text: string): readonly number[] {

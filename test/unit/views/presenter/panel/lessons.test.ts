@@ -4,7 +4,6 @@ import { messagePosition } from "../../../../../src/views/panel/ring/message-pos
 import { applyPanelUpdate, loadingPanelModel } from "../../../../../src/views/panel/model.ts";
 import { createHeadline, headlineText } from "../../../../../src/views/panel/cluster/headline.ts";
 import { lostMessageFadeMillis } from "../../../../../src/views/panel/protocol/source-info.ts";
-import { inEnglish } from "../../../../../src/views/wording/sentences/index.ts";
 import { lessonRun, lessonText } from "../../../../support/lesson-run.ts";
 import { longTest } from "../../../../support/long-test.ts";
 
@@ -92,9 +91,7 @@ longTest("by hand, the panel shows no timer, and says nothing that rests on one"
       nodes.some(({ electionDeadline }) => electionDeadline !== null),
       nodes.some(({ heartbeatDeadline }) => heartbeatDeadline !== null),
       pictures.some(({ forecast }) => forecast.lines.some(({ at }) => at !== null)),
-      pictures.some((each) =>
-        /time out/.test(headlineText(createHeadline(each, inEnglish), inEnglish)),
-      ),
+      pictures.some((each) => /time out/.test(headlineText(createHeadline(each)))),
     ];
   };
   assert.deepEqual(await timersIn("expect leader within 1 s"), [true, true, true, true]);

@@ -1,7 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { logTablePicture } from "../../../../../src/views/presenter/panel/log-table.ts";
-import { inEnglish } from "../../../../../src/views/wording/sentences/index.ts";
 import {
   append,
   logAfter,
@@ -35,7 +34,7 @@ function momentOf(logs: readonly Log[]): Moment {
 
 function rowsOf(logs: readonly Log[], first = 1) {
   const members = logs.map((_, at) => ({ id: `n${at + 1}`, name: "", address: "" }));
-  const format = { t: inEnglish, nameOf: (id: string) => id };
+  const format = { nameOf: (id: string) => id };
   const picture = logTablePicture(momentOf(logs), members, { first, columns: 9 }, format);
   return { rows: Object.values(picture.rows), commands: picture.commands };
 }

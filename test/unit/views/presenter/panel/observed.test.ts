@@ -6,7 +6,6 @@ import type { PanelPicture, VerdictPicture } from "../../../../../src/views/pane
 import { NodeOutputSession } from "../../../../../src/views/presenter/node-output/node-output-session.ts";
 import { PanelSession } from "../../../../../src/views/presenter/panel/panel-session.ts";
 import { shownRoleText } from "../../../../../src/views/panel/cluster/node-status.ts";
-import { inEnglish } from "../../../../../src/views/wording/sentences/index.ts";
 import { longTest } from "../../../../support/long-test.ts";
 import { observedRun, ObservedRunBuilder } from "../../../../support/observed-run.ts";
 import { recordedSource } from "../../../../support/sources.ts";
@@ -142,7 +141,7 @@ test("a node is marked from the moment at which it surely hangs until it crashes
     session.seek(seq);
     const picture = pictureOf(session);
     const shown = picture.nodes.filter(({ id }) => id === "n1" || id === "n4");
-    return shown.map((node) => shownRoleText(node, picture, inEnglish)).join();
+    return shown.map((node) => shownRoleText(node, picture)).join();
   };
   assert.deepEqual([crash - 1, crash, crash + 1, crash + 2].map(rolesAt), [
     "follower,follower",
@@ -161,9 +160,7 @@ test("a hang from a saved run marks its node, too", () => {
   history.addFinding(importedFinding(saved, at, []));
   session.seek(at.seq + 1);
   const picture = pictureOf(session);
-  const hanging = picture.nodes.filter(
-    (node) => shownRoleText(node, picture, inEnglish) === "hangs",
-  );
+  const hanging = picture.nodes.filter((node) => shownRoleText(node, picture) === "hangs");
   assert.equal(hanging.map(({ id }) => id).join(), "n4");
 });
 

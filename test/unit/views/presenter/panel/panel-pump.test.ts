@@ -43,7 +43,7 @@ function pumped(t: TestContext) {
   };
   const pump = new PanelPump({
     session: () => (state.hasSession ? session : undefined),
-    closed: () => ({ kind: "closed", why: "noCluster", strings: {} }),
+    closed: () => ({ kind: "closed", why: "noCluster" }),
     post: (update) => {
       state.posted.push({ at: state.now, update });
       if (!state.isSlow) return Promise.resolve(true);

@@ -18,7 +18,7 @@ import {
   Simulator,
 } from "../../../../../src/sources/simulator/index.ts";
 import type { TraceEvent } from "../../../../../src/trace/index.ts";
-import { inEnglish, entryText } from "../../../../../src/views/wording/sentences/index.ts";
+import { entryText } from "../../../../../src/views/wording/sentences/index.ts";
 import { caseCount } from "../../../../support/case-count.ts";
 import {
   historyOf,
@@ -165,7 +165,7 @@ longTest("where logs conflict, each node's row has the command of its own entry"
           const said = own?.command ?? logTable.commands[at];
           assert.equal(
             said,
-            entry.kind === "noOp" ? "no-op" : entryText(entry, { t: inEnglish, nameOf: String }),
+            entry.kind === "noOp" ? "no-op" : entryText(entry, { nameOf: String }),
             `seed ${seed}: ${index} on ${id} at ${seq}`,
           );
         }

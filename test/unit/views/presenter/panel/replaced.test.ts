@@ -7,10 +7,7 @@ import { readOutputLine } from "../../../../../src/sources/file-text/output-line
 import { parseScenario, runScenario } from "../../../../../src/sources/scenario/index.ts";
 import { createHeadline, headlineText } from "../../../../../src/views/panel/cluster/headline.ts";
 import { NodeOutputLines } from "../../../../../src/views/presenter/index.ts";
-import {
-  inEnglish,
-  overwrittenCommandsText,
-} from "../../../../../src/views/wording/sentences/index.ts";
+import { overwrittenCommandsText } from "../../../../../src/views/wording/sentences/index.ts";
 import { longTest } from "../../../../support/long-test.ts";
 import { SampleCluster } from "../../../../support/sample-pictures.ts";
 import { historyOf, simulateRun } from "../../../run/history/runs.ts";
@@ -40,7 +37,7 @@ function panelOf(cluster: SampleCluster) {
   const update = cluster.update();
   assert(update.kind === "opened");
   const { picture } = update;
-  const status = headlineText(createHeadline(picture, inEnglish), inEnglish);
+  const status = headlineText(createHeadline(picture));
   return { status, events: picture.events.map(({ text }) => text) };
 }
 
@@ -56,7 +53,7 @@ function outputOf(history: History, node: NodeId): readonly string[] {
 }
 
 function allIn(history: History): readonly string[] {
-  const format = { t: inEnglish, nameOf: (id: NodeId) => id };
+  const format = { nameOf: (id: NodeId) => id };
   return history
     .replacedBetween(0, history.count)
     .map((each) => overwrittenCommandsText(each, format));

@@ -1,7 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { createHeadline } from "../../../../../src/views/panel/cluster/headline.ts";
-import { inEnglish } from "../../../../../src/views/wording/sentences/index.ts";
 import { SampleRun } from "../../../../support/sample-pictures.ts";
 import {
   cardOf,
@@ -21,7 +20,7 @@ test("if voters in a newer term keep the leader from a majority, the headline na
   cluster.act({ kind: "crash", node: "n2" });
   for (const node of ["n3", "n4"]) cluster.act({ kind: "timeOut", node });
   cluster.run(1);
-  const { caveat, notes } = createHeadline(pictureOf(cluster), inEnglish);
+  const { caveat, notes } = createHeadline(pictureOf(cluster));
   assert.deepEqual(
     [caveat, ...notes],
     ["The leader has no majority.", "A newer term has begun on node3 and node4.", "node2 is down."],
@@ -38,7 +37,7 @@ test("below the title “No leader.”, an entry's card calls its leader stale",
   };
   assert.match(verdict(), /: the leader, node1, has counted 2/);
   timeOut(cluster, "n3", "n5");
-  assert.equal(createHeadline(pictureOf(cluster), inEnglish).title, "No leader.");
+  assert.equal(createHeadline(pictureOf(cluster)).title, "No leader.");
   assert.match(verdict(), /: the stale leader, node1, has counted 2/);
 });
 

@@ -9,7 +9,6 @@ import {
 } from "../../../../../src/raft/index.ts";
 import { timerText } from "../../../../../src/views/panel/cluster/node-status.ts";
 import type { PanelPicture } from "../../../../../src/views/panel/index.ts";
-import { inEnglish as t } from "../../../../../src/views/wording/sentences/index.ts";
 import { SampleCluster } from "../../../../support/sample-pictures.ts";
 import { wholeHeadline } from "../../panel/pictures.ts";
 
@@ -24,7 +23,7 @@ function textOf(cluster: SampleCluster): string {
   const picture = pictureOf(cluster);
   const labels = picture.nodes
     .filter(({ life }) => life !== "running")
-    .map((node) => timerText(node, picture, 0, t));
+    .map((node) => timerText(node, picture, 0));
   return [wholeHeadline(picture), ...labels].join(" ");
 }
 

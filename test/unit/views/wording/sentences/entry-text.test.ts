@@ -2,9 +2,8 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { shortened } from "../../../../../src/cluster/index.ts";
 import { entryText } from "../../../../../src/views/wording/sentences/entry-text.ts";
-import { inEnglish } from "../../../../../src/views/wording/sentences/format-context.ts";
 
-const format = { t: inEnglish, nameOf: (id: string) => id };
+const format = { nameOf: (id: string) => id };
 
 test("an entry says what was typed", () => {
   const said = (command: string) => entryText({ kind: "command", term: 1, command }, format);

@@ -6,9 +6,8 @@ import type {
   ReplicaStatus,
 } from "../../../../../src/run/history/index.ts";
 import { explainCommitStatus } from "../../../../../src/views/wording/sentences/explain-commit-status.ts";
-import { inEnglish } from "../../../../../src/views/wording/sentences/format-context.ts";
 
-const format = { t: inEnglish, nameOf: (id: string) => id };
+const format = { nameOf: (id: string) => id };
 const holding: ReplicaStatus = { node: "n1", isUp: true, what: { kind: "saved" } };
 
 function status(verdict: CommitVerdict, copies: readonly ReplicaStatus[] = [holding]): EntryStatus {

@@ -2,7 +2,6 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { Failure } from "../../../../../src/trace/index.ts";
 import { failureText } from "../../../../../src/views/wording/sentences/failure-text.ts";
-import { format } from "../../presenter/faulty-cluster.ts";
 
 test("a failure names the file and the location", () => {
   const file = "127.0.0.1_8000.wal";
@@ -25,5 +24,5 @@ test("a failure names the file and the location", () => {
     [{ kind: "socket", address: "127.0.0.1:8000", error: "EACCES" }, /127\.0\.0\.1:8000: EACCES/],
     [{ kind: "invariant", claim: "a merge leaves no gap" }, /a merge leaves no gap/],
   ];
-  for (const [failure, text] of failures) assert.match(failureText(failure, format), text);
+  for (const [failure, text] of failures) assert.match(failureText(failure), text);
 });

@@ -2,11 +2,10 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { Prediction } from "../../../../../src/run/history/index.ts";
 import { forecastTexts } from "../../../../../src/views/wording/sentences/forecast-texts.ts";
-import { inEnglish } from "../../../../../src/views/wording/sentences/format-context.ts";
 
 // Tests the sentences about what must happen next.
 
-const format = { t: inEnglish, nameOf: (id: string) => id };
+const format = { nameOf: (id: string) => id };
 const was = { term: 4, role: "follower", commitIndex: 6 } as const;
 const hears = { from: "n1", message: "AppendEntries", at: 340, ...was } as const;
 

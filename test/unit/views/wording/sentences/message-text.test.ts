@@ -2,9 +2,8 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { Message } from "../../../../../src/raft/index.ts";
 import { messageFields } from "../../../../../src/views/wording/sentences/message-text.ts";
-import { inEnglish } from "../../../../../src/views/wording/sentences/format-context.ts";
 
-const format = { t: inEnglish, nameOf: (id: string) => id };
+const format = { nameOf: (id: string) => id };
 
 test("the fields of a message are those of Figure 2", () => {
   const envelope = { from: "n1", to: "n2", term: 3 };

@@ -2,7 +2,6 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { Notice } from "../../../../../src/trace/index.ts";
 import { noticeText } from "../../../../../src/views/wording/sentences/notice-text.ts";
-import { format } from "../../presenter/faulty-cluster.ts";
 
 test("a notice tells what was found and what was done about it", () => {
   const notices: readonly (readonly [Notice, RegExp])[] = [
@@ -26,5 +25,5 @@ test("a notice tells what was found and what was done about it", () => {
     ],
     [{ kind: "logFileBegins", file: "a.log", after: 7, keptAs: "b" }, /after entry 7.* kept as b/],
   ];
-  for (const [notice, text] of notices) assert.match(noticeText(notice, "node1", format), text);
+  for (const [notice, text] of notices) assert.match(noticeText(notice, "node1"), text);
 });

@@ -1,5 +1,4 @@
 import { html, nothing, type TemplateResult } from "lit";
-import type { Translate } from "../../../../../views/wording/index.ts";
 import type { MarksRequest } from "../decode-request.ts";
 import type { ClassAnswers } from "../protocol.ts";
 
@@ -14,7 +13,6 @@ export interface AnswersViewContext {
 export function answersView(
   { questions, rows }: ClassAnswers,
   { question, ask, send }: AnswersViewContext,
-  t: Translate,
 ): TemplateResult {
   const shown = Math.min(question, questions.length - 1);
   const choice = (text: string, at: number) =>
@@ -37,18 +35,18 @@ export function answersView(
         </button>
         ${studentNumber === "" ? nothing : html`<span class="remark">${studentNumber}</span>`}
         ${hasSeveral ? html`<span class="remark">${file}</span>` : nothing}
-        ${sameRunAs.length === 0 ? nothing : html`<span class="remark">${t("Possible copy: the same run as {0}.", sameRunAs.join(", "))}</span>`}
+        ${sameRunAs.length === 0 ? nothing : html`<span class="remark">${`Possible copy: the same run as ${sameRunAs.join(", ")}.`}</span>`}
       </dt>
       ${
         answer === ""
-          ? html`<dd class="none">${file === "" ? t("No HTML report") : t("No answer")}</dd>`
+          ? html`<dd class="none">${file === "" ? "No HTML report" : "No answer"}</dd>`
           : html`<dd class="answer" dir="auto" .textContent=${answer}></dd>`
       }
-      ${summary === "" ? nothing : html`<dd class="remark run">${t("The run: {0}", summary)}</dd>`}
+      ${summary === "" ? nothing : html`<dd class="remark run">${`The run: ${summary}`}</dd>`}
     </div>`;
   };
   return html`<div class="question">
-      <div class="choices" role="group" aria-label=${t("Questions")}>${questions.map(choice)}</div>
+      <div class="choices" role="group" aria-label="Questions">${questions.map(choice)}</div>
       <h2 aria-live="polite">${questions[shown]}</h2>
     </div>
     <dl>${rows.map(answerView)}</dl>`;

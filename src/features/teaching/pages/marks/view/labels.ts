@@ -1,50 +1,49 @@
 import { unreachable } from "../../../../../raft/index.ts";
-import type { Translate } from "../../../../../views/wording/index.ts";
 import type { MarkedCell, Marks, MarksColumnId } from "../protocol.ts";
 
 /** The head of a requirement's column. */
-export function requirementHeading(id: MarksColumnId, t: Translate): string {
+export function requirementHeading(id: MarksColumnId): string {
   switch (id) {
     case "leader":
-      return t("Leader");
+      return "Leader";
     case "crash":
-      return t("Crash");
+      return "Crash";
     case "majority":
-      return t("Majority");
+      return "Majority";
     case "partition":
-      return t("Partition");
+      return "Partition";
     case "entries":
-      return t("Entries");
+      return "Entries";
     case "agree":
-      return t("Agree");
+      return "Agree";
     case "rules":
-      return t("Rules");
+      return "Rules";
     case "practice":
-      return t("Practice");
+      return "Practice";
     default:
       return unreachable(id);
   }
 }
 
 /** What a requirement asks for. */
-export function describeRequirement(id: MarksColumnId, { entries }: Marks, t: Translate): string {
+export function describeRequirement(id: MarksColumnId, { entries }: Marks): string {
   switch (id) {
     case "leader":
-      return t("A leader was elected");
+      return "A leader was elected";
     case "crash":
-      return t("The leader crashed, and another node took over");
+      return "The leader crashed, and another node took over";
     case "majority":
-      return t("Without a majority no leader was elected, and after a restart one was");
+      return "Without a majority no leader was elected, and after a restart one was";
     case "partition":
-      return t("The network was partitioned and then healed");
+      return "The network was partitioned and then healed";
     case "entries":
-      return t("Entries that must be committed on every node: {0}", entries);
+      return `Entries that must be committed on every node: ${entries}`;
     case "agree":
-      return t("The files of the nodes agree");
+      return "The files of the nodes agree";
     case "rules":
-      return t("No rule of Raft was broken");
+      return "No rule of Raft was broken";
     case "practice":
-      return t("The puzzles are solved and the questions are answered");
+      return "The puzzles are solved and the questions are answered";
     default:
       return unreachable(id);
   }
@@ -54,16 +53,16 @@ export function isPartlyMet({ verdict, points }: MarkedCell): boolean {
   return verdict === "missed" && points > 0;
 }
 
-export function formatCellVerdict(cell: MarkedCell, t: Translate): string {
+export function formatCellVerdict(cell: MarkedCell): string {
   const { verdict } = cell;
-  if (isPartlyMet(cell)) return t("partly met");
+  if (isPartlyMet(cell)) return "partly met";
   switch (verdict) {
     case "met":
-      return t("met");
+      return "met";
     case "missed":
-      return t("not met");
+      return "not met";
     case "notJudged":
-      return t("cannot be checked from these files");
+      return "cannot be checked from these files";
     default:
       return unreachable(verdict);
   }

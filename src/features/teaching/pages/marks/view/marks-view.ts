@@ -1,10 +1,6 @@
 import { html, nothing, type TemplateResult } from "lit";
 import { repeat } from "lit/directives/repeat.js";
-import {
-  createTranslator,
-  joinWithAnd,
-  type Translate,
-} from "../../../../../views/wording/index.ts";
+import { joinWithAnd } from "../../../../../views/wording/index.ts";
 import { matchesMarksFilter, type MarksFilter, type MarksState } from "../filter.ts";
 import type { MarkedCell, MarkedRow, Marks, MarksUpdate } from "../protocol.ts";
 import { answersView, type AnswersViewContext } from "./answers-view.ts";
@@ -20,19 +16,15 @@ export interface MarksViewContext extends MarksState, Omit<AnswersViewContext, "
 }
 
 /** The marks of a class, or its answers to one question. */
-export function marksView(
-  { marks, strings }: MarksUpdate,
-  given: MarksViewContext,
-): TemplateResult {
-  const t = createTranslator(strings);
+export function marksView({ marks }: MarksUpdate, given: MarksViewContext): TemplateResult {
   const question = hasAnswers(marks) ? given.question : null;
   const context = { ...given, question };
   return html`
     <header>
       <h1>${marks.folder}</h1>
-      ${filters(marks, context, t)} ${buttons(marks, context, t)}
+      ${filters(marks, context)} ${buttons(marks, context)}
     </header>
-    ${question === null ? tableView(marks, context, t) : answersView(marks.answers, { ...context, question }, t)}
+    ${question === null ? tableView(marks, context) : answersView(marks.answers, { ...context, question })}
   `;
 }
 
@@ -40,36 +32,35 @@ function hasAnswers({ answers }: Marks): boolean {
   return answers.questions.length > 0;
 }
 
-function tableView(marks: Marks, context: MarksViewContext, t: Translate): TemplateResult {
+function tableView(marks: Marks, context: MarksViewContext): TemplateResult {
   const shown = marks.submissions.filter((row) => matchesMarksFilter(row, context.filter));
   return html`
-    ${notesOf(marks, t)}
+    ${notesOf(marks)}
     <div
       class=${`table of-${marks.requirements.length} ${hasAnswers(marks) ? "with-answers" : ""}`}
       role="table"
-      aria-label=${t("Marks")}
+      aria-label="Marks"
     >
       <div class="row head" role="row">
-        <span role="columnheader">${t("Submission")}</span>
-        ${marks.requirements.map(({ id }) => columnHead(id, marks, context, t))}
-        <span class="points" role="columnheader">${t("Points")}</span>
-        ${hasAnswers(marks) ? html`<span class="answer-count" role="columnheader">${t("Answered")}</span>` : nothing}
-        <span class="reasons" role="columnheader">${t("What is missing")}</span>
+        <span role="columnheader">Submission</span>
+        ${marks.requirements.map(({ id }) => columnHead(id, marks, context))}
+        <span class="points" role="columnheader">Points</span>
+        ${hasAnswers(marks) ? html`<span class="answer-count" role="columnheader">${"Answered"}</span>` : nothing}
+        <span class="reasons" role="columnheader">What is missing</span>
       </div>
       ${repeat(
         shown,
         ({ folder }) => folder,
-        (row) => submission(row, marks, context, t),
+        (row) => submission(row, marks, context),
       )}
     </div>
-    <p class="none" ?hidden=${shown.length > 0}>${t("No submission matches this filter.")}</p>
+    <p class="none" ?hidden=${shown.length > 0}>No submission matches this filter.</p>
   `;
 }
 
 function filters(
   { submissions, answers }: Marks,
   { filter, question, choose, ask }: MarksViewContext,
-  t: Translate,
 ): TemplateResult {
   const count = (name: MarksFilter) =>
     submissions.filter((row) => matchesMarksFilter(row, name)).length;
@@ -81,19 +72,15 @@ function filters(
     >
       ${text}
     </button>`;
-  return html`<div class="choices" role="group" aria-label=${t("What to show")}>
-    ${button("all", t("All {0}", submissions.length))}
-    ${button("failed", t("Below full marks {0}", count("failed")))}
-    ${count("byHand") === 0 ? nothing : button("byHand", t("By hand {0}", count("byHand")))}
-    ${answers.questions.length === 0 ? nothing : html`<button class="choice" aria-pressed=${String(question !== null)} @click=${() => ask(question ?? 0)}>${t("Answers")}</button>`}
+  return html`<div class="choices" role="group" aria-label="What to show">
+    ${button("all", `All ${submissions.length}`)}
+    ${button("failed", `Below full marks ${count("failed")}`)}
+    ${count("byHand") === 0 ? nothing : button("byHand", `By hand ${count("byHand")}`)}
+    ${answers.questions.length === 0 ? nothing : html`<button class="choice" aria-pressed=${String(question !== null)} @click=${() => ask(question ?? 0)}>${"Answers"}</button>`}
   </div>`;
 }
 
-function buttons(
-  { task }: Marks,
-  { question, send }: MarksViewContext,
-  t: Translate,
-): TemplateResult {
+function buttons({ task }: Marks, { question, send }: MarksViewContext): TemplateResult {
   const button = (
     kind: "task" | "again" | "export" | "exportAnswers",
     icon: string,
@@ -103,20 +90,20 @@ function buttons(
       <i class=${`codicon codicon-${icon}`} aria-hidden="true"></i>${text}
     </button>`;
   return html`<div class="buttons">
-    ${button("task", "checklist", task ?? t("Write a Task"))}
-    ${button("again", "refresh", t("Mark Again"))}
-    ${question === null ? button("export", "export", t("Export…")) : button("exportAnswers", "export", t("Export Answers…"))}
+    ${button("task", "checklist", task ?? "Write a Task")}
+    ${button("again", "refresh", "Mark Again")}
+    ${question === null ? button("export", "export", "Export…") : button("exportAnswers", "export", "Export Answers…")}
   </div>`;
 }
 
 /** The notes about several submissions, or about the folder as a whole. */
-function notesOf(marks: Marks, t: Translate): readonly TemplateResult[] {
+function notesOf(marks: Marks): readonly TemplateResult[] {
   const { likenesses, notes, submissions } = marks;
   const questions = likenesses.map(({ folders, reason }) => {
     const rows = submissions.filter(({ folder }) => folders.includes(folder));
     const names = rows.map((row) => shownName(row, marks));
-    const people = joinWithAnd(names, t);
-    return t("{0} may have handed in the same run. {1} Ask them.", people, reason);
+    const people = joinWithAnd(names);
+    return `${people} may have handed in the same run. ${reason} Ask them.`;
   });
   const note = (icon: string, text: string) =>
     html`<p class="note">
@@ -133,26 +120,20 @@ function columnHead(
   id: MarkedCell["id"],
   marks: Marks,
   { filter, choose }: MarksViewContext,
-  t: Translate,
 ): TemplateResult {
   const isChosen = filter === id;
   return html`<span class="sign" role="columnheader">
     <button
       aria-pressed=${String(isChosen)}
-      title=${t("{0}. Click to see who does not meet this.", describeRequirement(id, marks, t))}
+      title=${`${describeRequirement(id, marks)}. Click to see who does not meet this.`}
       @click=${() => choose(isChosen ? "all" : id)}
     >
-      ${requirementHeading(id, t)}
+      ${requirementHeading(id)}
     </button>
   </span>`;
 }
 
-function submission(
-  row: MarkedRow,
-  marks: Marks,
-  context: MarksViewContext,
-  t: Translate,
-): TemplateResult {
+function submission(row: MarkedRow, marks: Marks, context: MarksViewContext): TemplateResult {
   const { folder, points, most, problem, byHand, remarks, uncounted } = row;
   const missing = reasonsIn(row);
   return html`<div class="row submission" role="row">
@@ -160,16 +141,16 @@ function submission(
       <button class="name" title=${folder} @click=${() => context.send({ kind: "look", folder })}>
         ${shownName(row, marks)}
       </button>
-      ${typedNames(row, t)}
+      ${typedNames(row)}
     </span>
     ${marks.requirements.map(({ id }) => {
       const cell = row.requirements.find((each) => each.id === id);
-      return html`<span class="sign" role="cell">${cell && sign(cell, marks, t)}</span>`;
+      return html`<span class="sign" role="cell">${cell && sign(cell, marks)}</span>`;
     })}
     <span class="points" role="cell">
-      ${byHand ? html`<span class="by-hand">${t("by hand")}</span>` : `${points}/${most}`}
+      ${byHand ? html`<span class="by-hand">by hand</span>` : `${points}/${most}`}
     </span>
-    ${hasAnswers(marks) ? answerCounts(row, t) : nothing}
+    ${hasAnswers(marks) ? answerCounts(row) : nothing}
     <div class="reasons" role="cell">
       ${problem === null ? nothing : html`<p class="problem">${problem}</p>`}
       ${missing.map((cell) => reasonText(cell, folder, context))}
@@ -179,20 +160,19 @@ function submission(
 }
 
 /** The names in a submission's reports, unless they only repeat the name of the submission. */
-function typedNames(row: MarkedRow, t: Translate): readonly TemplateResult[] {
+function typedNames(row: MarkedRow): readonly TemplateResult[] {
   const others = new Set(row.reports.map(({ name }) => name).filter((name) => name !== row.name));
   return Array.from(others, (name) => {
-    const text = name === "" ? t("No name in the report") : t("In the report: {0}", name);
+    const text = name === "" ? "No name in the report" : `In the report: ${name}`;
     return html`<span class="remark typed-name">${text}</span>`;
   });
 }
 
-function answerCounts({ reports }: MarkedRow, t: Translate): TemplateResult {
+function answerCounts({ reports }: MarkedRow): TemplateResult {
   const counts = reports
     .filter(({ asked }) => asked > 0)
     .map(
-      ({ file, asked, answered }) =>
-        html`<div title=${file}>${t("{0} of {1}", answered, asked)}</div>`,
+      ({ file, asked, answered }) => html`<div title=${file}>${`${answered} of ${asked}`}</div>`,
     );
   return html`<div class="answer-count" role="cell">${counts}</div>`;
 }
@@ -213,13 +193,13 @@ function shownName(row: MarkedRow, { submissions }: Marks): string {
 
 const icons = { met: "check", missed: "close", notJudged: "dash" } as const;
 
-function sign(cell: MarkedCell, marks: Marks, t: Translate): TemplateResult {
+function sign(cell: MarkedCell, marks: Marks): TemplateResult {
   const { id, verdict } = cell;
   // In a task without any points, every requirement counts.
   const isFree =
     verdict === "missed" && cell.most === 0 && marks.requirements.some(({ most }) => most > 0);
-  const result = isFree ? t("not met, which costs no points") : formatCellVerdict(cell, t);
-  const text = `${describeRequirement(id, marks, t)}: ${result}`;
+  const result = isFree ? "not met, which costs no points" : formatCellVerdict(cell);
+  const text = `${describeRequirement(id, marks)}: ${result}`;
   if (isPartlyMet(cell)) {
     return html`<span class="missed" role="img" title=${text} aria-label=${text}>½</span>`;
   }

@@ -1,4 +1,3 @@
-import type { Translate } from "../../../../../views/wording/index.ts";
 import type { PageState } from "../page-state.ts";
 import type { PracticeAction } from "../protocol.ts";
 
@@ -10,7 +9,6 @@ export interface PracticeViewContext {
   readonly ring: Extent;
   /** How many messages are scrolled out of sight. */
   readonly hidden: { readonly above: number; readonly below: number };
-  readonly t: Translate;
   readonly send: (action: PracticeAction) => void;
   /** Changes the page's own state. `focus` names the element that gets the focus. */
   readonly change: (change: Partial<PageState>, focus?: string) => void;

@@ -1,7 +1,7 @@
 import { html, nothing, type TemplateResult } from "lit";
 import { repeat } from "lit/directives/repeat.js";
 import { isMotionReduced } from "../../../../../views/panel/view/index.ts";
-import type { CitedSentence, Translate } from "../../../../../views/wording/index.ts";
+import type { CitedSentence } from "../../../../../views/wording/index.ts";
 import type { BoardSpot } from "../board.ts";
 import type { MoveOffer, OfferKind, PracticeScreen } from "../protocol.ts";
 import { spotKey } from "../spots.ts";
@@ -42,31 +42,25 @@ export function pageButton(look: ButtonLook, press: () => void): TemplateResult 
 export function nextButton(
   { next, offersDownload }: PracticeScreen,
   isPrimary: boolean,
-  { t, send }: PracticeViewContext,
+  { send }: PracticeViewContext,
 ): TemplateResult | typeof nothing {
   if (offersDownload) {
-    const label = t("Download My Answers");
+    const label = "Download My Answers";
     const download = { name: "download", label, icon: "desktop-download", isPrimary: true };
     return html`<p class="hand-in">
-      <b>${t("Your task is done.")}</b>${pageButton(download, () => send({ kind: "download" }))}
+      <b>Your task is done.</b>${pageButton(download, () => send({ kind: "download" }))}
     </p>`;
   }
   if (next === null) return nothing;
-  const look = {
-    name: "next",
-    label: t("Next: {0}", next),
-    tip: next,
-    icon: "arrow-right",
-    isPrimary,
-  };
+  const look = { name: "next", label: `Next: ${next}`, tip: next, icon: "arrow-right", isPrimary };
   return pageButton(look, () => send({ kind: "next" }));
 }
 
 export function anotherQuestionButton(
   isPrimary: boolean,
-  { t, send }: PracticeViewContext,
+  { send }: PracticeViewContext,
 ): TemplateResult {
-  const look = { name: "another", label: t("Another Question"), icon: "refresh", isPrimary };
+  const look = { name: "another", label: "Another Question", icon: "refresh", isPrimary };
   return pageButton(look, () => send({ kind: "another" }));
 }
 
@@ -124,15 +118,12 @@ export function iconView(name: string): TemplateResult {
   return html`<i class=${`codicon codicon-${name}`} aria-hidden="true"></i>`;
 }
 
-export function sentenceView({ text, section }: CitedSentence, t: Translate): TemplateResult {
-  return html`${text}${section === "" ? nothing : html`&nbsp;<span class="section" title=${t("{0} of the Raft paper", section)}>${section}</span>`}`;
+export function sentenceView({ text, section }: CitedSentence): TemplateResult {
+  return html`${text}${section === "" ? nothing : html`&nbsp;<span class="section" title=${`${section} of the Raft paper`}>${section}</span>`}`;
 }
 
-export function paragraphsView(
-  sentences: readonly CitedSentence[],
-  t: Translate,
-): readonly TemplateResult[] {
-  return sentences.map((sentence) => html`<p>${sentenceView(sentence, t)}</p>`);
+export function paragraphsView(sentences: readonly CitedSentence[]): readonly TemplateResult[] {
+  return sentences.map((sentence) => html`<p>${sentenceView(sentence)}</p>`);
 }
 
 const glideMillis = 260;

@@ -12,11 +12,10 @@ export function filmView(
   screen: PracticeScreen,
   context: PracticeViewContext,
 ): TemplateResult {
-  const { t, send, state } = context;
+  const { send, state } = context;
   const frame = film.frames[state.frame];
   const isOver = state.frame >= film.frames.length - 1;
-  const label =
-    screen.exercise.kind === "puzzle" ? t("Back to the Puzzle") : t("Back to the Question");
+  const label = screen.exercise.kind === "puzzle" ? "Back to the Puzzle" : "Back to the Question";
   const back = { name: "back", label, icon: "arrow-left", shortcut: "Escape" };
   const numbers = messageNumbersInFrame(film, state.frame);
   return html`
@@ -32,7 +31,7 @@ export function filmView(
 function playerView(
   film: Film,
   isOver: boolean,
-  { t, state, change }: PracticeViewContext,
+  { state, change }: PracticeViewContext,
 ): TemplateResult {
   const { frames } = film;
   const { frame, isPlaying } = state;
@@ -42,7 +41,7 @@ function playerView(
   const earlier = {
     ...step,
     name: "earlier",
-    label: t("Previous Move"),
+    label: "Previous Move",
     icon: "chevron-left",
     shortcut: "ArrowLeft",
     isOff: frame === 0,
@@ -50,24 +49,24 @@ function playerView(
   const later = {
     ...step,
     name: "later",
-    label: t("Next Move"),
+    label: "Next Move",
     icon: "chevron-right",
     shortcut: "ArrowRight",
     isOff: isOver,
   };
   const play = isOver
-    ? { label: t("Play Again"), icon: "debug-restart" }
+    ? { label: "Play Again", icon: "debug-restart" }
     : isPlaying
-      ? { label: t("Pause"), icon: "debug-pause" }
-      : { label: t("Play"), icon: "play" };
+      ? { label: "Pause", icon: "debug-pause" }
+      : { label: "Play", icon: "play" };
   const stop = nextStopIn(film, frame);
   const skip = {
     name: "skip",
-    label: stop < last ? t("Skip to the Rule") : t("Skip to the End"),
+    label: stop < last ? "Skip to the Rule" : "Skip to the End",
     icon: "debug-continue",
     isOff: isOver,
   };
-  const position = filmPositionText(frame, frames.length, t);
+  const position = filmPositionText(frame, frames.length);
   return html`<div class="player">
     ${pageButton({ ...earlier, tip: earlier.label }, () => go(frame - 1))}
     ${pageButton({ ...play, name: "play" }, () => change(isOver ? playbackStateAt(film, 0) : { isPlaying: !isPlaying }))}
@@ -78,7 +77,7 @@ function playerView(
       min="0"
       max=${last}
       .value=${String(frame)}
-      aria-label=${t("Position in the run")}
+      aria-label="Position in the run"
       aria-valuetext=${position}
       @input=${({ target }: Event) => target instanceof HTMLInputElement && go(target.valueAsNumber)}
     />
@@ -93,19 +92,19 @@ function stopView(
   screen: PracticeScreen,
   context: PracticeViewContext,
 ): TemplateResult | typeof nothing {
-  const { t, state, change } = context;
+  const { state, change } = context;
   const sentences = sentencesAtFilmStop(film, state.frame);
   if (sentences.length === 0) return nothing;
-  const playOn = { name: "playOn", label: t("Play On"), icon: "play", isPrimary: true };
+  const playOn = { name: "playOn", label: "Play On", icon: "play", isPrimary: true };
   const onward = isOver
     ? onwardButtons(screen, context)
     : pageButton(playOn, () => change(playbackStateAt(film, state.frame + 1), "play"));
   return html`<section class="ending" aria-labelledby="conclusion">
     <div class="ending-head">
-      <h2 id="conclusion">${isOver ? t("What this shows") : t("Here the rule takes effect")}</h2>
+      <h2 id="conclusion">${isOver ? "What this shows" : "Here the rule takes effect"}</h2>
       <div class="buttons">${onward}</div>
     </div>
-    <div class="ending-words" tabindex="0">${paragraphsView(sentences, t)}</div>
+    <div class="ending-words" tabindex="0">${paragraphsView(sentences)}</div>
   </section>`;
 }
 

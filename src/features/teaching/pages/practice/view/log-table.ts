@@ -6,7 +6,6 @@ import {
   textWidth,
   type TermText,
 } from "../../../../../views/panel/view/index.ts";
-import type { Translate } from "../../../../../views/wording/index.ts";
 import type { Board, BoardFrame, BoardNode, BoardSpot } from "../board.ts";
 import { formatBoardRole, formatTermAfterRole, formatVoters, formatVotes } from "../node-labels.ts";
 import { hasSpot, spotKey } from "../spots.ts";
@@ -29,24 +28,24 @@ export interface LogTableOptions {
 }
 
 /** The logs as rows, with the entries of one index in one column. */
-export function logTable(table: LogTableOptions, t: Translate): TemplateResult {
+export function logTable(table: LogTableOptions): TemplateResult {
   const { board, marked, moves, wrap = (_, content) => content } = table;
   const last = Math.max(1, ...table.indexes, ...board.nodes.map(({ log }) => log.length));
   const first = Math.min(1, ...table.indexes);
   const indexes = Array.from({ length: last - first + 1 }, (_, at) => first + at);
-  const { columns, scale } = columnsOf(table, indexes, t);
+  const { columns, scale } = columnsOf(table, indexes);
   const mark = (spot: BoardSpot) => (hasSpot(marked, spot) ? " is-marked" : "");
   const head = (index: number) => {
     const spot: BoardSpot = { kind: "index", index };
     return html`<div class=${`slot${mark(spot)}`} role="columnheader">
-      ${wrap(spot, html`<span class="visually-hidden">${t("index")} </span>${index}`)}
+      ${wrap(spot, html`<span class="visually-hidden">${"index"} </span>${index}`)}
     </div>`;
   };
   const cell = (node: BoardNode, column: Column) => {
     const { index } = column;
     const spot: BoardSpot = { kind: "entry", node: node.id, index };
     const classes = `slot${mark(spot)}${hasSpot(marked, { kind: "index", index }) ? " is-in-marked" : ""}`;
-    return html`<div class=${classes} role="cell">${wrap(spot, entryView(node, column, t))}</div>`;
+    return html`<div class=${classes} role="cell">${wrap(spot, entryView(node, column))}</div>`;
   };
   const row = (node: BoardNode) => {
     const spot: BoardSpot = { kind: "node", node: node.id };
@@ -59,7 +58,7 @@ export function logTable(table: LogTableOptions, t: Translate): TemplateResult {
       tabindex="-1"
     >
       <div class=${`owner${mark(spot)}`} role="rowheader">
-        ${wrap(spot, ownerView(node, table, t))}
+        ${wrap(spot, ownerView(node, table))}
       </div>
       ${columns.map((column) => cell(node, column))}
       <div class="rest" role="cell">
@@ -76,15 +75,15 @@ export function logTable(table: LogTableOptions, t: Translate): TemplateResult {
     data-group
     data-name="logs"
     tabindex="-1"
-    aria-label=${t("Nodes and their logs")}
+    aria-label="Nodes and their logs"
   >
     <div class="log-row log-head" role="row" data-line tabindex="-1">
-      <div class="owner" role="columnheader">${t("index")}</div>
+      <div class="owner" role="columnheader">index</div>
       ${indexes.map(head)}
       <div class="rest" role="columnheader">
-        <span class="visually-hidden">${t("Remarks")}</span>
+        <span class="visually-hidden">Remarks</span>
       </div>
-      ${moves === undefined ? nothing : html`<div role="columnheader"><span class="visually-hidden">${t("Moves")}</span></div>`}
+      ${moves === undefined ? nothing : html`<div role="columnheader"><span class="visually-hidden">${"Moves"}</span></div>`}
     </div>
     ${board.nodes.map(row)}
   </div>`;
@@ -94,7 +93,6 @@ export function logTable(table: LogTableOptions, t: Translate): TemplateResult {
 export function logLegend(
   { board: { nodes }, marked }: Pick<BoardFrame, "board" | "marked">,
   markText: string,
-  t: Translate,
 ): TemplateResult {
   const looks = new Set(
     nodes.flatMap((node) => node.log.map((_, at) => isCommittedOn(node, at + 1))),
@@ -104,8 +102,8 @@ export function logLegend(
   const item = (look: boolean | null, text: string) =>
     looks.has(look) ? html`<span>${entryIconView(sample, look)}${text}</span>` : nothing;
   return html`<p class="log-key" aria-hidden="true">
-    ${looks.size === 0 ? html`<span>${t("The logs are empty.")}</span>` : nothing}
-    ${item(true, t("committed"))}${item(false, t("not known to be committed"))}
+    ${looks.size === 0 ? html`<span>The logs are empty.</span>` : nothing}
+    ${item(true, "committed")}${item(false, "not known to be committed")}
     ${marked.every(({ kind }) => kind === "message") ? nothing : html`<span><i class="mark-sign"></i>${markText}</span>`}
   </p>`;
 }
@@ -123,11 +121,11 @@ interface Column {
 }
 
 /** The columns, and how far they can be magnified. If they do not fit in the panel's size, the commands are cut. */
-function columnsOf(table: LogTableOptions, indexes: readonly number[], t: Translate) {
+function columnsOf(table: LogTableOptions, indexes: readonly number[]) {
   const { width, height } = table;
   const columnsWith = (termText: TermText) =>
     indexes.map((index) => columnAt(index, termText, table));
-  const inWords = columnsWith((term) => t("term {0}", term));
+  const inWords = columnsWith((term) => `term ${term}`);
   const columns =
     widthOf(inWords) * minScaleForWords <= width ? inWords : columnsWith(shortTermText);
   const [wanted, min] = [widthOf(columns), indexes.length * minCellWidth];
@@ -153,31 +151,25 @@ function columnAt(index: number, termText: TermText, { board }: LogTableOptions)
   return { index, termText, width: Math.ceil(Math.max(minCellWidth, ...widths)) + margin };
 }
 
-function ownerView(
-  node: BoardNode,
-  { board, showsState }: LogTableOptions,
-  t: Translate,
-): TemplateResult {
+function ownerView(node: BoardNode, { board, showsState }: LogTableOptions): TemplateResult {
   const hasSign = node.role !== null || !node.isUp;
-  const role = formatBoardRole(node, t);
-  const voters = formatVoters(node, board, t);
+  const role = formatBoardRole(node);
+  const voters = formatVoters(node, board);
   return html`${hasSign ? nodeIconView(node) : nothing}
     <span class="owner-words">
       <span
         ><b>${node.name}</b>
-        ${showsState ? html`<span class="standing">${role}<span class="in-term">${formatTermAfterRole(node, t)}</span></span>` : nothing}</span
+        ${showsState ? html`<span class="standing">${role}<span class="in-term">${formatTermAfterRole(node)}</span></span>` : nothing}</span
       >
-      ${showsState ? html`<span class="vote" title=${voters}>${formatVotes(node, board, t)} <span class="visually-hidden">${voters}</span></span>` : nothing}
+      ${showsState ? html`<span class="vote" title=${voters}>${formatVotes(node, board)} <span class="visually-hidden">${voters}</span></span>` : nothing}
     </span>`;
 }
 
-function entryView(node: BoardNode, column: Column, t: Translate): TemplateResult {
+function entryView(node: BoardNode, column: Column): TemplateResult {
   const { index, width } = column;
   const entry = node.log[index - 1];
   if (entry === undefined)
-    return html`<span class="no-entry"
-      ><span class="visually-hidden">${t("no entry")}</span></span
-    >`;
+    return html`<span class="no-entry"><span class="visually-hidden">no entry</span></span>`;
   const look = {
     term: entry.term,
     prefix: column.termText(entry.term),
@@ -186,7 +178,7 @@ function entryView(node: BoardNode, column: Column, t: Translate): TemplateResul
     height: designed,
   };
   const isCommitted = isCommittedOn(node, index);
-  const label = [t("term {0}", entry.term), entry.text, isCommitted ? t("committed") : ""]
+  const label = [`term ${entry.term}`, entry.text, isCommitted ? "committed" : ""]
     .filter((part) => part !== "")
     .join(", ");
   return html`<span class="entry" role="img" aria-label=${label}

@@ -1,6 +1,5 @@
 import { html, nothing, type TemplateResult } from "lit";
 import { repeat } from "lit/directives/repeat.js";
-import type { Translate } from "../../../../../views/wording/index.ts";
 import type { Board, BoardMessage, BoardSpot } from "../board.ts";
 import { nameOnBoard } from "../node-labels.ts";
 import { spotKey } from "../spots.ts";
@@ -11,7 +10,7 @@ import { messageIconView, termStyle } from "./icons.ts";
 
 /** The waiting messages, and then those that can arrive again. Each has the sign that it has in the picture. */
 export function messageList(play: PlayState, context: PracticeViewContext): TemplateResult {
-  const { t, hidden } = context;
+  const { hidden } = context;
   const numberOf = ({ key }: BoardMessage) => play.numbers.get(key)?.number ?? 0;
   const messages = play.frame.board.messages.toSorted(
     (one, other) => numberOf(one) - numberOf(other),
@@ -32,20 +31,19 @@ export function messageList(play: PlayState, context: PracticeViewContext): Temp
     aria-labelledby="network"
   >
     <div class="network-head">
-      <h2 id="network">${t("Messages on their way")} <span class="count">${waiting}</span></h2>
-      ${hidden.above === 0 ? nothing : moreView(-1, t("{0} more", hidden.above))}
+      <h2 id="network">${"Messages on their way"} <span class="count">${waiting}</span></h2>
+      ${hidden.above === 0 ? nothing : moreView(-1, `${hidden.above} more`)}
     </div>
     <ul
       class="letters"
       tabindex=${canAct || messages.length === 0 ? nothing : 0}
       aria-labelledby="network"
     >
-      ${waiting === 0 ? html`<li class="advice">${t("None at the moment.")}</li>` : nothing}
-      ${rows(false)}
-      ${waiting === messages.length ? nothing : html`<li class="advice">${t("Arrived already, and can arrive again")}</li>`}
+      ${waiting === 0 ? html`<li class="advice">None at the moment.</li>` : nothing} ${rows(false)}
+      ${waiting === messages.length ? nothing : html`<li class="advice">${"Arrived already, and can arrive again"}</li>`}
       ${rows(true)}
     </ul>
-    ${hidden.below === 0 ? nothing : moreView(1, t("{0} more below", hidden.below))}
+    ${hidden.below === 0 ? nothing : moreView(1, `${hidden.below} more below`)}
   </section>`;
 }
 
@@ -66,7 +64,6 @@ function letterView(
   play: PlayState,
   context: PracticeViewContext,
 ): TemplateResult {
-  const { t } = context;
   const spot: BoardSpot = { kind: "message", key: message.key };
   const fields = message.fields.map(([name, value]) => `${name}: ${value}`);
   return html`<li
@@ -77,19 +74,19 @@ function letterView(
     data-spot=${spotKey(spot)}
     tabindex="-1"
   >
-    <span class="tag">${messageIconView(message)}${t("term {0}", message.term)}</span>
+    <span class="tag">${messageIconView(message)}${`term ${message.term}`}</span>
     <div class="letter-words">
-      ${routeView(message, play.frame.board, t)}
+      ${routeView(message, play.frame.board)}
       <p class="says" title=${[message.kind, ...fields].join("\n")}>${message.says}</p>
     </div>
     ${moveButtons(play, spot, context)}
   </li>`;
 }
 
-export function routeView(message: BoardMessage, board: Board, t: Translate): TemplateResult {
+export function routeView(message: BoardMessage, board: Board): TemplateResult {
   const [from, to] = [nameOnBoard(board, message.from), nameOnBoard(board, message.to)];
   return html`<span class="route">
-    <span class="visually-hidden">${t("From {0} to {1}:", from, to)}</span>
+    <span class="visually-hidden">${`From ${from} to ${to}:`}</span>
     <span aria-hidden="true">${from} → ${to}</span>
   </span>`;
 }

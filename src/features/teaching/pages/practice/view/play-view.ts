@@ -1,5 +1,4 @@
 import { html, nothing, type TemplateResult } from "lit";
-import type { Translate } from "../../../../../views/wording/index.ts";
 import type { BoardClientRequest, BoardNode } from "../board.ts";
 import type { MoveOffer } from "../protocol.ts";
 import type { NodeSideContent } from "../ring-plan.ts";
@@ -12,7 +11,7 @@ import { ringPicture } from "./ring-picture.ts";
 
 /** The board of a puzzle or of a film. */
 export function playView(play: PlayState, context: PracticeViewContext): TemplateResult {
-  const { page, t } = context;
+  const { page } = context;
   const { board, marked } = play.frame;
   const offersOf = ({ id }: BoardNode) => offersAt(play.offers, { kind: "node", node: id });
   const { layout, beside } = arrangementOf(play, board.nodes.map(offersOf), context);
@@ -31,14 +30,14 @@ export function playView(play: PlayState, context: PracticeViewContext): Templat
       ? { moves: (node: BoardNode) => moveButtons(play, { kind: "node", node: node.id }, context) }
       : {}),
   };
-  const caption = captionView(play, t);
-  const markMeans = play.isFilm || play.isWon === true ? t("look here") : t("just changed");
+  const caption = captionView(play);
+  const markMeans = play.isFilm || play.isWon === true ? "look here" : "just changed";
   return html`<div class=${`table ${layoutClasses[layout]}`}>
     ${ringPicture(play, beside, context)}
-    <div class="log-room">${logTable(logs, t)}</div>
-    ${logLegend(play.frame, markMeans, t)}
+    <div class="log-room">${logTable(logs)}</div>
+    ${logLegend(play.frame, markMeans)}
     <div class="side">
-      ${messageList(play, context)}${clientsView(board.requests, t)}${isRoomy ? caption : nothing}
+      ${messageList(play, context)}${clientsView(board.requests)}${isRoomy ? caption : nothing}
     </div>
     ${isRoomy ? nothing : caption}
   </div>`;
@@ -88,41 +87,37 @@ function isPhone({ width, height }: PracticeViewContext["page"]): boolean {
   return (width < 600 || height < 400) && matchMedia("(pointer: coarse)").matches;
 }
 
-function captionView(play: PlayState, t: Translate): TemplateResult {
+function captionView(play: PlayState): TemplateResult {
   const { move, effects } = play.frame;
-  const step =
-    play.moves > 0 ? t("Move {0}", play.moves) : play.isFilm ? t("Start") : t("Your move");
-  return html`<section class="last-move" tabindex="0" aria-label=${t("The last move")}>
+  const step = play.moves > 0 ? `Move ${play.moves}` : play.isFilm ? "Start" : "Your move";
+  return html`<section class="last-move" tabindex="0" aria-label="The last move">
     <p>
       <span class="step">${step}</span>
-      ${move === "" ? adviceText(play, t) : html`<b>${move}</b>`}
+      ${move === "" ? adviceText(play) : html`<b>${move}</b>`}
     </p>
-    ${effects.map((effect) => html`<p>${sentenceView(effect, t)}</p> `)}
+    ${effects.map((effect) => html`<p>${sentenceView(effect)}</p> `)}
   </section>`;
 }
 
-function adviceText(play: PlayState, t: Translate): string {
+function adviceText(play: PlayState): string {
   if (play.offers.length === 0) return "";
   const invited = forcedFirstMove(play);
   return invited === undefined
-    ? t("Click a button at a node or at a message. A message waits until you deliver it.")
-    : t("Click {0} to begin. Nothing happens between your moves.", invited.label);
+    ? "Click a button at a node or at a message. A message waits until you deliver it."
+    : `Click ${invited.label} to begin. Nothing happens between your moves.`;
 }
 
-function clientsView(
-  requests: readonly BoardClientRequest[],
-  t: Translate,
-): TemplateResult | typeof nothing {
+function clientsView(requests: readonly BoardClientRequest[]): TemplateResult | typeof nothing {
   if (requests.length === 0) return nothing;
   const line = ({ asked, response }: BoardClientRequest) =>
     html`<li>
       ${iconView("account")}
       <span
         >${asked}:
-        ${response === null ? html`<span class="muted">${t("no reply yet")}</span>` : html`<b>${response}</b>`}</span
+        ${response === null ? html`<span class="muted">${"no reply yet"}</span>` : html`<b>${response}</b>`}</span
       >
     </li>`;
-  return html`<section class="clients" tabindex="0" aria-label=${t("Clients")}>
+  return html`<section class="clients" tabindex="0" aria-label="Clients">
     <ul>
       ${requests.map(line)}
     </ul>

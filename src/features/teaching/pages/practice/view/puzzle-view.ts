@@ -23,11 +23,10 @@ export function puzzleView(
 
 function briefView(puzzle: PuzzleScreen, context: PracticeViewContext): TemplateResult {
   const { goal, without, deadEnd } = puzzle;
-  const { t } = context;
   const task = html`<div class="task">
-    <p class="goal">${t("Goal: {0}", goal)}</p>
+    <p class="goal">${`Goal: ${goal}`}</p>
     <p class="rule">
-      ${without === null ? t("The nodes follow every rule.") : html`<b>${t("A rule is left out.")}</b> ${sentenceView(without, t)}`}
+      ${without === null ? "The nodes follow every rule." : html`<b>${"A rule is left out."}</b> ${sentenceView(without)}`}
     </p>
   </div>`;
   return html`<div class="brief">
@@ -35,11 +34,11 @@ function briefView(puzzle: PuzzleScreen, context: PracticeViewContext): Template
   </div>`;
 }
 
-function deadEndView(text: string, { t, send }: PracticeViewContext): TemplateResult {
-  const undo = { name: "undoDeadEnd", label: t("Undo"), icon: "discard", isPrimary: true };
+function deadEndView(text: string, { send }: PracticeViewContext): TemplateResult {
+  const undo = { name: "undoDeadEnd", label: "Undo", icon: "discard", isPrimary: true };
   return html`<div class="task dead-end">
     <p class="goal">
-      ${iconView("warning")}${t("Dead end")} ${pageButton(undo, () => send({ kind: "undo" }))}
+      ${iconView("warning")}${"Dead end"} ${pageButton(undo, () => send({ kind: "undo" }))}
     </p>
     <p class="rule">${text}</p>
   </div>`;
@@ -47,28 +46,28 @@ function deadEndView(text: string, { t, send }: PracticeViewContext): TemplateRe
 
 function toolsView(
   { made, hints, hintsLeft, win }: PuzzleScreen,
-  { t, send }: PracticeViewContext,
+  { send }: PracticeViewContext,
 ): TemplateResult {
   const isOff = made.length === 0;
   const undo = {
     name: "undo",
-    label: t("Undo"),
+    label: "Undo",
     icon: "discard",
     shortcut: "Control+Z",
     isOff,
     repeats: true,
   };
-  const startOver = { name: "startOver", label: t("Start Over"), icon: "debug-restart", isOff };
+  const startOver = { name: "startOver", label: "Start Over", icon: "debug-restart", isOff };
   const hint = {
     name: "hint",
-    label: t("Hint"),
-    tip: t("Hints left: {0}", hintsLeft),
+    label: "Hint",
+    tip: `Hints left: ${hintsLeft}`,
     icon: "lightbulb",
     isOff: hintsLeft === 0 || win !== null,
   };
   return html`<div class="buttons">
     <span class="tally" title=${made.join("\n")}
-      >${made.length === 1 ? t("1 move") : t("{0} moves", made.length)}</span
+      >${made.length === 1 ? "1 move" : `${made.length} moves`}</span
     >
     ${pageButton(undo, () => send({ kind: "undo" }))}
     ${pageButton(startOver, () => send({ kind: "startOver" }))}
@@ -79,7 +78,7 @@ function toolsView(
 /** The story and the hints share one place, so that the board keeps its room. */
 function storyView(
   { story, hints }: PuzzleScreen,
-  { t, state, change }: PracticeViewContext,
+  { state, change }: PracticeViewContext,
 ): TemplateResult {
   const texts = [story, ...hints];
   const tab = (at: number) =>
@@ -90,7 +89,7 @@ function storyView(
       aria-pressed=${String(at === state.hint)}
       @click=${() => change({ hint: at })}
     >
-      ${at === 0 ? t("Story") : t("Hint {0}", at)}
+      ${at === 0 ? "Story" : `Hint ${at}`}
     </button>`;
   return html`<div class="story">
     ${hints.length === 0 ? nothing : html`<div class="tabs" data-group>${texts.map((_, at) => tab(at))}</div>`}
@@ -106,20 +105,20 @@ function winView(
   screen: PracticeScreen,
   context: PracticeViewContext,
 ): TemplateResult {
-  const { t, send } = context;
+  const { send } = context;
   const ruleBack = {
     name: "ruleBack",
-    label: t("Replay with the Rule Back In"),
+    label: "Replay with the Rule Back In",
     icon: "play",
     isPrimary: !screen.offersDownload,
   };
-  const solution = { name: "solution", label: t("Our Solution"), icon: "play" };
+  const solution = { name: "solution", label: "Our Solution", icon: "play" };
   return html`<section class="ending is-win" aria-labelledby="win">
     <div class="ending-head">
-      <h2 id="win" data-name="win" tabindex="-1">${iconView("pass-filled")}${t("Goal reached")}</h2>
-      ${shortest === 0 ? nothing : html`<p class="muted">${t("Your moves: {0}. Our shortest: {1}.", made.length, shortest)}</p>`}
+      <h2 id="win" data-name="win" tabindex="-1">${iconView("pass-filled")}${"Goal reached"}</h2>
+      ${shortest === 0 ? nothing : html`<p class="muted">${`Your moves: ${made.length}. Our shortest: ${shortest}.`}</p>`}
     </div>
-    <div class="ending-words">${paragraphsView(win, t)}</div>
+    <div class="ending-words">${paragraphsView(win)}</div>
     <div class="buttons">
       ${without === null ? nothing : pageButton(ruleBack, () => send({ kind: "play", film: "ruleBack" }))}
       ${shortest === 0 ? nothing : pageButton(solution, () => send({ kind: "play", film: "solution" }))}

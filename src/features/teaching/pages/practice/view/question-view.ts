@@ -1,6 +1,5 @@
 import { html, nothing, type TemplateResult } from "lit";
 import { unreachable } from "../../../../../raft/index.ts";
-import type { Translate } from "../../../../../views/wording/index.ts";
 import { verdictText } from "../announcement.ts";
 import type { Board, BoardMessage, BoardSpot } from "../board.ts";
 import { optionState, picksAfter, type OptionState } from "../picks.ts";
@@ -35,14 +34,14 @@ export function questionView(
   return html`
     <div class="title">
       <h1 data-name="title" tabindex="-1">${title}</h1>
-      ${progressView(progress, context.t)}
+      ${progressView(progress)}
     </div>
     <p class="situation">${situation}</p>
     <div class=${`quiz${isSideBySide(board, context) ? " is-wide" : ""}`}>
       ${boardView(board, current, context)}
       <div class="parts">
-        ${shown.slice(0, -1).map((part, at) => earlierPartView(part, at, context.t))}
-        ${current === undefined ? nothing : partView(current, partCount === null || partCount === 1 ? "" : context.t("Part {0} of {1}", shown.length, partCount), context)}
+        ${shown.slice(0, -1).map((part, at) => earlierPartView(part, at))}
+        ${current === undefined ? nothing : partView(current, partCount === null || partCount === 1 ? "" : `Part ${shown.length} of ${partCount}`, context)}
         <div class="buttons onward">${onwardButtons(question, screen, context)}</div>
       </div>
     </div>
@@ -57,20 +56,13 @@ function isSideBySide({ nodes }: Board, { page }: PracticeViewContext): boolean 
 /** A task may ask for more right answers than a row of dots can show. */
 const maxDots = 10;
 
-function progressView(
-  { earned, needed }: QuestionScreen["progress"],
-  t: Translate,
-): TemplateResult {
+function progressView({ earned, needed }: QuestionScreen["progress"]): TemplateResult {
   const left = needed - earned;
   const dots = Array.from({ length: needed > maxDots ? 0 : needed }, (_, at) =>
     iconView(at < earned ? "pass-filled" : "circle-large-outline"),
   );
   const text =
-    left <= 0
-      ? t("Done")
-      : left === 1
-        ? t("1 right answer to go")
-        : t("{0} right answers to go", left);
+    left <= 0 ? "Done" : left === 1 ? "1 right answer to go" : `${left} right answers to go`;
   return html`<p class="progress">${dots}<span>${text}</span></p>`;
 }
 
@@ -79,7 +71,7 @@ function boardView(
   part: ShownQuestionPart | undefined,
   context: PracticeViewContext,
 ): TemplateResult {
-  const { page, t } = context;
+  const { page } = context;
   const spots = part?.options.flatMap(({ at }) => at ?? []) ?? [];
   const marked = part?.marked ?? [];
   const optionAt = (spot: BoardSpot) =>
@@ -118,20 +110,18 @@ function boardView(
   const letter = (message: BoardMessage) => {
     const spot: BoardSpot = { kind: "message", key: message.key };
     return html`<div class=${`open-letter${hasSpot(marked, spot) ? " is-marked" : ""}`}>
-      ${wrap(spot, fieldsView(message, board, t))}
+      ${wrap(spot, fieldsView(message, board))}
     </div>`;
   };
   return html`<div class="exhibit">
-    <div class="log-room">
-      ${logTable(logs, t)}${logLegend({ board, marked }, t("asked about"), t)}
-    </div>
+    <div class="log-room">${logTable(logs)}${logLegend({ board, marked }, "asked about")}</div>
     ${board.messages.map(letter)}
   </div>`;
 }
 
-function fieldsView(message: BoardMessage, board: Board, t: Translate): TemplateResult {
+function fieldsView(message: BoardMessage, board: Board): TemplateResult {
   return html`<span class="letter-head"
-      >${messageIconView(message)}${routeView(message, board, t)} <b>${message.kind}</b></span
+      >${messageIconView(message)}${routeView(message, board)} <b>${message.kind}</b></span
     >
     <span class="fields">
       ${message.fields.map(([name, value]) => html`<span class="field"><span class="muted">${name}</span> <b>${value}</b></span>`)}
@@ -139,23 +129,19 @@ function fieldsView(message: BoardMessage, board: Board, t: Translate): Template
 }
 
 /** A part that is done shows what was picked, and its right answer, on which the later parts may build. */
-function earlierPartView(
-  part: ShownQuestionPart,
-  at: number,
-  t: Translate,
-): TemplateResult | typeof nothing {
+function earlierPartView(part: ShownQuestionPart, at: number): TemplateResult | typeof nothing {
   const { prompt, outcome } = part;
   if (outcome === null) return nothing;
   const { isRight, picked, right, why } = outcome;
   return html`<details class="earlier">
     <summary>
       <b class=${isRight ? "is-right" : "is-wrong"}
-        >${isRight ? t("Part {0} was right.", at + 1) : t("Part {0} was not right.", at + 1)}</b
+        >${isRight ? `Part ${at + 1} was right.` : `Part ${at + 1} was not right.`}</b
       >
-      ${prompt} ${t("You picked:")} <b>${labelsOf(part, picked)}.</b>
-      ${isRight ? nothing : html`${t("Right answer:")} <b>${labelsOf(part, right)}.</b>`}
+      ${prompt} ${"You picked:"} <b>${labelsOf(part, picked)}.</b>
+      ${isRight ? nothing : html`${"Right answer:"} <b>${labelsOf(part, right)}.</b>`}
     </summary>
-    <div class="why">${paragraphsView(why, t)}</div>
+    <div class="why">${paragraphsView(why)}</div>
   </details>`;
 }
 
@@ -176,25 +162,21 @@ function partView(
     </h2>
     ${
       outcome === null
-        ? html`<p class="muted">${howToPick(part, context.t)}</p>
+        ? html`<p class="muted">${howToPick(part)}</p>
             <div class="worded" data-group>
               ${textOptions.map((option) => optionView(option, part, html`${option.label}`, context))}
             </div>`
-        : outcomeView(part, outcome, context)
+        : outcomeView(part, outcome)
     }
   </section>`;
 }
 
-function howToPick({ picks, options }: ShownQuestionPart, t: Translate): string {
+function howToPick({ picks, options }: ShownQuestionPart): string {
   if (options.every(({ at }) => at === null)) return "";
-  return picks === "one" ? t("Click one in the table.") : t("Click all that apply in the table.");
+  return picks === "one" ? "Click one in the table." : "Click all that apply in the table.";
 }
 
-function outcomeView(
-  part: ShownQuestionPart,
-  outcome: PartOutcome,
-  { t }: PracticeViewContext,
-): TemplateResult {
+function outcomeView(part: ShownQuestionPart, outcome: PartOutcome): TemplateResult {
   const { isRight, picked, right, why } = outcome;
   const chip = ({ id, label }: AnswerOption) => {
     const state = optionState(part, [], id);
@@ -209,11 +191,11 @@ function outcomeView(
     </div>`;
   return html`<div class="outcome">
       <p class=${`verdict ${isRight ? "is-right" : "is-wrong"}`} data-name="verdict" tabindex="-1">
-        ${verdictText(isRight, t)}
+        ${verdictText(isRight)}
       </p>
-      ${line(t("You picked:"), picked)} ${isRight ? nothing : line(t("Right answer:"), right)}
+      ${line("You picked:", picked)} ${isRight ? nothing : line("Right answer:", right)}
     </div>
-    <div class="why">${paragraphsView(why, t)}</div>`;
+    <div class="why">${paragraphsView(why)}</div>`;
 }
 
 function optionView(
@@ -227,7 +209,7 @@ function optionView(
   if (part.outcome !== null) {
     return html`<span class=${classes}
       >${badgeView(state)}${content}<span class="visually-hidden"
-        >${formatOptionState(state, part, context.t)}</span
+        >${formatOptionState(state, part)}</span
       ></span
     >`;
   }
@@ -257,14 +239,14 @@ function badgeView(state: OptionState): TemplateResult {
   return html`<span class="badge">${icon === null ? nothing : iconView(icon)}</span>`;
 }
 
-function formatOptionState(state: OptionState, { picks }: ShownQuestionPart, t: Translate): string {
+function formatOptionState(state: OptionState, { picks }: ShownQuestionPart): string {
   switch (state) {
     case "right":
-      return t("(right)");
+      return "(right)";
     case "wrong":
-      return t("(wrong)");
+      return "(wrong)";
     case "missed":
-      return picks === "one" ? t("(the right answer)") : t("(right, but not picked)");
+      return picks === "one" ? "(the right answer)" : "(right, but not picked)";
     case "open":
     case "picked":
     case "left":
@@ -279,28 +261,23 @@ function onwardButtons(
   screen: PracticeScreen,
   context: PracticeViewContext,
 ): TemplateResult {
-  const { t, send, change, state } = context;
+  const { send, change, state } = context;
   if (state.part < parts.length - 1) {
     const part = state.part + 1;
     return pageButton(
-      { name: "continue", label: t("Continue to Part {0}", part + 1), isPrimary: true },
+      { name: "continue", label: `Continue to Part ${part + 1}`, isPrimary: true },
       () => change({ part }, "prompt"),
     );
   }
   if (isRight === null) {
     const { picked } = state;
-    const check = {
-      name: "check",
-      label: t("Check"),
-      isPrimary: true,
-      isOff: picked.length === 0,
-    };
+    const check = { name: "check", label: "Check", isPrimary: true, isOff: picked.length === 0 };
     return pageButton(check, () => send({ kind: "answer", picked }));
   }
-  const proof = { name: "proof", label: t("Show Me"), icon: "play", isPrimary: !isRight };
+  const proof = { name: "proof", label: "Show Me", icon: "play", isPrimary: !isRight };
   const isDone = progress.earned >= progress.needed;
   const isSpoiled = !isRight && parts.at(-1)?.outcome?.isRight === true;
-  return html`${isSpoiled ? html`<p class="muted">${t("A question counts only if all its parts are right.")}</p>` : nothing}
+  return html`${isSpoiled ? html`<p class="muted">${"A question counts only if all its parts are right."}</p>` : nothing}
   ${pageButton(proof, () => send({ kind: "play", film: "proof" }))}
   ${anotherQuestionButton(isRight && !isDone, context)}
   ${nextButton(screen, isRight && isDone, context)}`;

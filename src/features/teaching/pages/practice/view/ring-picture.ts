@@ -26,7 +26,6 @@ export function ringPicture(
   beside: NodeSideContent,
   context: PracticeViewContext,
 ): TemplateResult {
-  const { t } = context;
   const { board } = play.frame;
   const weightOf = ({ key, isDelivered }: BoardMessage) =>
     hasSpot(play.frame.marked, { kind: "message", key }) ? 2 : isDelivered ? 0 : 1;
@@ -44,7 +43,7 @@ export function ringPicture(
         ({ key }) => key,
         (message) => arrowView(message, play, plan),
       )}
-      ${board.nodes.map((node) => nodeView(node, play, plan, context))}
+      ${board.nodes.map((node) => nodeView(node, play, plan))}
       ${repeat(
         board.messages,
         ({ key }) => key,
@@ -54,7 +53,7 @@ export function ringPicture(
     </svg>
     ${
       beside !== "nothing"
-        ? html`<ul data-group data-name="nodes" tabindex="-1" aria-label=${t("Nodes")}>
+        ? html`<ul data-group data-name="nodes" tabindex="-1" aria-label="Nodes">
             ${board.nodes.map((node) => besideView(node, play, plan, beside, context))}
           </ul>`
         : nothing
@@ -62,19 +61,14 @@ export function ringPicture(
   </div>`;
 }
 
-function nodeView(
-  node: BoardNode,
-  { frame }: PlayState,
-  plan: RingPlan,
-  { t }: PracticeViewContext,
-): TemplateResult {
+function nodeView(node: BoardNode, { frame }: PlayState, plan: RingPlan): TemplateResult {
   const { x, y } = plan.nodes.get(node.id) ?? plan.centre;
   const look = lookOfNode(node);
   const spot: BoardSpot = { kind: "node", node: node.id };
   return svg`<g class=${`${nodeClasses(look)}${hasSpot(frame.marked, spot) ? " is-marked" : ""}`} data-spot=${spotKey(spot)} .style=${termStyle(look.term)} transform=${`translate(${x} ${y})`}>
     <g transform=${`scale(${plan.radius / figureRadius})`}>
       <circle class="halo" r=${figureRadius * 1.3} />
-      ${nodeFigure(look, node.name, node.currentTerm === null ? "" : t("term {0}", node.currentTerm))}
+      ${nodeFigure(look, node.name, node.currentTerm === null ? "" : `term ${node.currentTerm}`)}
     </g>
   </g>`;
 }
@@ -87,14 +81,13 @@ function besideView(
   beside: NodeSideContent,
   context: PracticeViewContext,
 ): TemplateResult {
-  const { t } = context;
   const { frame } = play;
   const spot: BoardSpot = { kind: "node", node: node.id };
   const { side, style } = positionBeside(node, plan, context.ring.width);
-  const voters = formatVoters(node, frame.board, t);
-  const state = html`<p class="standing" aria-hidden="true">${formatBoardRole(node, t)}</p>
+  const voters = formatVoters(node, frame.board);
+  const state = html`<p class="standing" aria-hidden="true">${formatBoardRole(node)}</p>
     <p class="vote" title=${voters}>
-      ${formatVotes(node, frame.board, t) || (play.isFilm ? "" : t("has not voted"))}
+      ${formatVotes(node, frame.board) || (play.isFilm ? "" : "has not voted")}
       <span class="visually-hidden">${voters}</span>
     </p>`;
   return html`<li
@@ -105,7 +98,7 @@ function besideView(
     data-spot=${spotKey(spot)}
     tabindex="-1"
   >
-    <span class="visually-hidden">${node.name}: ${formatRoleAndTerm(node, t)}</span>
+    <span class="visually-hidden">${node.name}: ${formatRoleAndTerm(node)}</span>
     ${beside === "stateAndMoves" ? state : nothing} ${moveButtons(play, spot, context)}
   </li>`;
 }
@@ -157,8 +150,7 @@ function tokenView(
   const delivery = offersAt(play.offers, spot).find(isDelivery);
   const placed = ({ x, y }: Xy) => `translate(${x}px, ${y}px) scale(${plan.scale})`;
   const figure = messageFigure(message);
-  const others =
-    token.others === 0 ? [] : [context.t("The list has {0} more on this link.", token.others)];
+  const others = token.others === 0 ? [] : [`The list has ${token.others} more on this link.`];
   return svg`<g
     class=${`token ${messageClasses(message, play)}${delivery === undefined ? "" : " is-offered"}`}
     data-spot=${spotKey(spot)}

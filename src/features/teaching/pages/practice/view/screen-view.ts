@@ -8,18 +8,18 @@ import { questionView } from "./question-view.ts";
 
 export function screenView(screen: PracticeScreen, context: PracticeViewContext): TemplateResult {
   const { coursePosition, lesson, warning, exercise, film } = screen;
-  const { t, send } = context;
+  const { send } = context;
   return html`
     <div class="place">
       <span class="where">${coursePosition}</span>
       <span class="keys"
-        >${film === null ? t("Tab: next group · Arrow keys: within a group · Enter: press") : t("← →: previous or next move · Escape: back")}</span
+        >${film === null ? "Tab: next group · Arrow keys: within a group · Enter: press" : "← →: previous or next move · Escape: back"}</span
       >
       ${
         lesson === null
           ? nothing
           : html`<button class="link" data-name="lesson" @click=${() => send({ kind: "lesson" })}>
-              ${iconView("book")}<span>${t("Lesson: {0}", lesson)}</span>
+              ${iconView("book")}<span>${`Lesson: ${lesson}`}</span>
             </button>`
       }
     </div>

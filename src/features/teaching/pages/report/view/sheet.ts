@@ -1,5 +1,4 @@
 import { isolateTextBoxKeys } from "../../../../../views/frame/view/index.ts";
-import { createTranslator, type Translate } from "../../../../../views/wording/index.ts";
 import type { FieldName, ShownReport } from "../protocol.ts";
 
 interface Box {
@@ -19,7 +18,6 @@ export class ReportSheet {
   #unconfirmed: readonly string[] = [];
   /** The note below each such answer. */
   readonly #notes = new Map<Box, HTMLElement>();
-  #t: Translate = createTranslator({});
 
   constructor(typed: (key: FieldName, text: string) => void) {
     this.#typed = typed;
@@ -33,8 +31,7 @@ export class ReportSheet {
     return { all: asked.length, done: asked.filter((box) => !this.#isOpen(box)).length };
   }
 
-  show({ body, styles, fields, isReadOnly, strings }: ShownReport): void {
-    this.#t = createTranslator(strings);
+  show({ body, styles, fields, isReadOnly }: ShownReport): void {
     this.#notes.clear();
     const active = this.#boxes.find(({ element }) => element === document.activeElement);
     // In a layer, the report's own styles give way to those of the editor.
@@ -92,12 +89,12 @@ export class ReportSheet {
       const [note, keep] = [document.createElement("div"), document.createElement("button")];
       note.className = "lack";
       keep.className = "link";
-      keep.textContent = this.#t("Keep This Answer");
+      keep.textContent = "Keep This Answer";
       keep.addEventListener("click", () => {
         element.focus({ preventScroll: true });
         this.#change(key, element.value);
       });
-      note.append(this.#t("You wrote this answer about another cluster."), " ", keep);
+      note.append("You wrote this answer about another cluster.", " ", keep);
       element.after(note);
       this.#notes.set(box, note);
     }

@@ -1,6 +1,5 @@
 import { html, nothing, type TemplateResult } from "lit";
 import { unreachable } from "../../../../../raft/index.ts";
-import { createTranslator, type Translate } from "../../../../../views/wording/index.ts";
 import type { ReportAction, ShownHandIn, ShownReport } from "../protocol.ts";
 
 /** Whether the file has what was typed. */
@@ -27,9 +26,8 @@ export function reportToolbarView({
   press,
   goToQuestion,
 }: ReportToolbarOptions): TemplateResult {
-  const t = createTranslator(report.strings);
   const buttons = report.actions.map((action) => {
-    const [icon, label, tip] = buttonOf(action, t);
+    const [icon, label, tip] = buttonOf(action);
     // With this label, the buttons would need a second row on a laptop.
     const text = action === "other" ? html`<span class="visually-hidden">${label}</span>` : label;
     return html`<button class="button" title=${tip} @click=${() => press(action)}>
@@ -37,32 +35,31 @@ export function reportToolbarView({
     </button>`;
   });
   return html`<div class="tools">
-      <button class="button primary" title=${t("Go to the questions")} @click=${goToQuestion}>
+      <button class="button primary" title="Go to the questions" @click=${goToQuestion}>
         <span
           class="codicon codicon-${answers.done === answers.all ? "check" : "edit"}"
           aria-hidden="true"
         ></span>
-        ${t("Answers: {0} of {1}", answers.done, answers.all)}
+        ${`Answers: ${answers.done} of ${answers.all}`}
       </button>
       ${buttons}
-      <span class="saving" role="status">${savingText(saving, report, t)}</span>
+      <span class="saving" role="status">${savingText(saving, report)}</span>
     </div>
     ${saving.kind === "failed" ? html`<p class="failure" role="alert">${saving.text}</p>` : nothing}
-    ${handInView(report, handIn, press, t)}`;
+    ${handInView(report, handIn, press)}`;
 }
 
 function handInView(
   { carries, isReadOnly }: ShownReport,
   handIn: ShownHandIn | undefined,
   press: ReportToolbarOptions["press"],
-  t: Translate,
 ) {
   if (handIn?.state === "stale")
     return html`<p class="failure" role="status">
-      ${handIn.text} ${t("Press Update before you hand it in.")}
+      ${handIn.text} ${"Press Update before you hand it in."}
     </p>`;
   if (handIn?.state === "incomplete") {
-    const [, label, tip] = buttonOf("step", t);
+    const [, label, tip] = buttonOf("step");
     return html`<p class="lack" role="status">
       ${handIn.text}
       ${handIn.namesStep ? html`<button class="link" title=${tip} @click=${() => press("step")}>${label}</button>` : nothing}
@@ -71,46 +68,41 @@ function handInView(
   if (!carries || isReadOnly) return nothing;
   return html`<p class="advice" role="status">
     <b>${handIn?.text}</b>
-    ${t("The HTML file contains your work, so it can be marked automatically. A PDF is marked by hand.")}
+    ${"The HTML file contains your work, so it can be marked automatically. A PDF is marked by hand."}
   </p>`;
 }
 
-function savingText({ kind }: SaveStatus, { isReadOnly }: ShownReport, t: Translate): string {
-  if (isReadOnly) return t("Read-only");
-  if (kind === "saving") return t("Saving…");
-  return kind === "saved" ? t("Saved") : "";
+function savingText({ kind }: SaveStatus, { isReadOnly }: ShownReport): string {
+  if (isReadOnly) return "Read-only";
+  if (kind === "saving") return "Saving…";
+  return kind === "saved" ? "Saved" : "";
 }
 
-function buttonOf(
-  action: ReportAction,
-  t: Translate,
-): readonly [icon: string, label: string, tip: string] {
-  const noBrowser = t(
-    "Chrome, Edge or Chromium was not found. Print the page in your own browser.",
-  );
+function buttonOf(action: ReportAction): readonly [icon: string, label: string, tip: string] {
+  const noBrowser = "Chrome, Edge or Chromium was not found. Print the page in your own browser.";
   switch (action) {
     case "pdf":
-      return ["file-pdf", t("Save as PDF"), t("Save a PDF beside this file")];
+      return ["file-pdf", "Save as PDF", "Save a PDF beside this file"];
     case "openPage":
-      return ["link-external", t("Open in Browser to Print"), noBrowser];
+      return ["link-external", "Open in Browser to Print", noBrowser];
     case "downloadPage":
-      return ["file-pdf", t("Download to Print"), noBrowser];
+      return ["file-pdf", "Download to Print", noBrowser];
     case "anew":
       return [
         "refresh",
-        t("Update"),
-        t("Write the report again from your latest run. Your name and answers are kept."),
+        "Update",
+        "Write the report again from your latest run. Your name and answers are kept.",
       ];
     case "run":
-      return ["play", t("Open Run"), t("Show this report's run on the cluster panel")];
+      return ["play", "Open Run", "Show this report's run on the cluster panel"];
     case "showFile":
-      return ["folder-opened", t("Show File"), t("Show this file in its folder")];
+      return ["folder-opened", "Show File", "Show this file in its folder"];
     case "downloadFile":
-      return ["desktop-download", t("Download"), t("Download this file to your computer")];
+      return ["desktop-download", "Download", "Download this file to your computer"];
     case "step":
-      return ["checklist", t("Go to the Missing Step"), t("Open this step in the checklist")];
+      return ["checklist", "Go to the Missing Step", "Open this step in the checklist"];
     case "other":
-      return ["ellipsis", t("Other Report"), t("Write Markdown, or a report about another run")];
+      return ["ellipsis", "Other Report", "Write Markdown, or a report about another run"];
     default:
       return unreachable(action);
   }

@@ -6,7 +6,6 @@ import { dirname, join } from "node:path";
 import { after, test, type TestContext } from "node:test";
 import { printPdf } from "../../../../../../src/features/teaching/report/node/index.ts";
 import { browserSearchPaths } from "../../../../../../src/features/teaching/report/node/find-browser.ts";
-import { inEnglish as t } from "../../../../../../src/views/wording/sentences/index.ts";
 import { replaceSpawn } from "../../../support/replace-spawn.ts";
 import { releasedReport } from "../../../support/sample-reports.ts";
 import { until } from "../../../../../support/until.ts";
@@ -57,7 +56,7 @@ longTest("a browser that fails or hangs gives a sentence, and no file", async (c
     [await browserThat("hangs", hang), 50, "hangs did not finish within 0.05 seconds."],
   ] as const;
   for (const [browser, timeoutMillis, reason] of cases) {
-    const printed = await printPdf(releasedReport, out, { browser, t, timeoutMillis });
+    const printed = await printPdf(releasedReport, out, { browser, timeoutMillis });
     assert.deepEqual(printed, { kind: "notPrinted", reason });
   }
   assert(!existsSync(out));
@@ -77,7 +76,7 @@ test(
       "untidy",
       'fs.writeFileSync(__filename + ".made", fs.mkdtempSync(require("node:os").tmpdir() + "/"))',
     );
-    await printPdf(releasedReport, out, { browser, t });
+    await printPdf(releasedReport, out, { browser });
     const made = (await readFile(`${browser}.made`, "utf8")).trim();
     assert(made !== "" && !existsSync(made), made);
   },
@@ -87,7 +86,7 @@ test("cancelling ends the browser, and removes its profile", async (context) => 
   runBrowsersWithNode(context);
   const browser = await browserThat("slow", hang);
   const cancelling = new AbortController();
-  const printing = printPdf(releasedReport, out, { browser, t, signal: cancelling.signal });
+  const printing = printPdf(releasedReport, out, { browser, signal: cancelling.signal });
   const profile = await until("the browser to start", async () => {
     const args = await readFile(`${browser}.words`, "utf8").catch(() => "");
     return /^--user-data-dir=(.+)\n/m.exec(args)?.[1];
@@ -109,7 +108,7 @@ test("Edge does not start itself again in a compatibility layer of Windows", asy
     const pdf = process.argv.find((word) => word.startsWith("--print-to-pdf=")).slice(15);
     fs.writeFileSync(pdf, "%%EOF");`,
   );
-  const printed = await printPdf(releasedReport, join(folder, "edge.pdf"), { browser, t });
+  const printed = await printPdf(releasedReport, join(folder, "edge.pdf"), { browser });
   assert.deepEqual(printed, { kind: "printed", keptAs: null });
 });
 
@@ -121,7 +120,7 @@ test("a PDF is replaced without a copy only if we have printed it, and nobody ha
     `fs.writeFileSync(process.argv.find((word) => word.startsWith("--print-to-pdf=")).slice(15), "${printed}")`,
   );
   const own = join(folder, "own.pdf");
-  const print = () => printPdf(releasedReport, own, { browser, t });
+  const print = () => printPdf(releasedReport, own, { browser });
   await writeFile(own, printed);
   assert.deepEqual(await print(), { kind: "printed", keptAs: `${own}.bak` });
   assert.deepEqual(await print(), { kind: "printed", keptAs: null });

@@ -17,7 +17,6 @@ import {
   type ReportRequest,
 } from "../../../../../../src/features/teaching/report/node/index.ts";
 import { embedAttachments } from "../../../../../../src/features/teaching/report/node/embed-attachments.ts";
-import { inEnglish } from "../../../../../../src/views/wording/sentences/index.ts";
 import { releasedReport } from "../../../support/sample-reports.ts";
 import { longTest } from "../../../../../support/long-test.ts";
 import { ReportedRun } from "../reported-run.ts";
@@ -41,14 +40,7 @@ async function saved({ history, simulator }: ReportedRun, name: string, date = 0
 
 async function write(name: string, request: Partial<ReportRequest> = {}) {
   const out = join(folder, name);
-  const outcome = await writeReport({
-    source,
-    folder: null,
-    out,
-    replaces: true,
-    strings: {},
-    ...request,
-  });
+  const outcome = await writeReport({ source, folder: null, out, replaces: true, ...request });
   assert(outcome.kind === "written", JSON.stringify(outcome));
   return { ...outcome, out, text: await readFile(out, "utf8") };
 }
@@ -63,7 +55,7 @@ async function embeddedIn(html: string): Promise<Record<string, string>> {
 
 /** Types into the fields with these labels, as the editor does. */
 async function type(path: string, texts: Readonly<Record<string, string>>): Promise<void> {
-  const file = new ReportFile(path, inEnglish, () => {});
+  const file = new ReportFile(path, () => {});
   for (const field of fieldsIn(await file.save())) {
     const text = texts[field.label];
     if (text !== undefined) file.type(field, text);
@@ -126,11 +118,7 @@ test("what does not fit into a report is left out whole, and the report says so"
       ["a.storage", "{}"],
       ["a.raft.log", log],
     ]);
-    return embedAttachments(
-      { files, run: () => Promise.resolve(run), hasOtherLogs: false },
-      inEnglish,
-      1000,
-    );
+    return embedAttachments({ files, run: () => Promise.resolve(run), hasOtherLogs: false }, 1000);
   };
   const [longRun, longLog] = [await packed("", noise), await packed(noise, "")];
   assert.deepEqual(Object.keys(await embeddedIn(longRun.elements.join(""))), [
@@ -158,15 +146,15 @@ test("an answer stays under its question, or else is kept with it at the end", a
 
 test("answers from the list reach the first report, and stay in each later one", async () => {
   const out = join(folder, "not-yet", "listed.html");
-  const [first = "", second = "", ...others] = Object.values(labQuestions(inEnglish));
-  await saveAnswers(out, new Map([[second, "<b>two</b>\nlines"]]), inEnglish);
+  const [first = "", second = "", ...others] = Object.values(labQuestions());
+  await saveAnswers(out, new Map([[second, "<b>two</b>\nlines"]]));
   assert(isDraftReport(await readFile(out, "utf8")));
   const { text, keptAs, earlierAnswers } = await write("not-yet/listed.html");
   assert.deepEqual([isDraftReport(text), keptAs, earlierAnswers], [false, null, 0]);
   assert.deepEqual(answersIn(text), [first, `${second} <b>two</b>\nlines`, ...others]);
   // A report with other questions keeps the answer, too.
   await write("not-yet/listed.html", { questions: ["A?"] });
-  await saveAnswers(out, new Map([[first, "one"]]), inEnglish);
+  await saveAnswers(out, new Map([[first, "one"]]));
   assert.deepEqual(answersIn((await write("not-yet/listed.html")).text), [
     `${first} one`,
     `${second} <b>two</b>\nlines`,
@@ -177,10 +165,7 @@ test("answers from the list reach the first report, and stay in each later one",
 test("an answer from the list never replaces a file that is no report", async () => {
   const out = join(folder, "foreign.html");
   await writeFile(out, "<p>Mine</p>");
-  await assert.rejects(
-    saveAnswers(out, new Map([["A?", "a"]]), inEnglish),
-    /no longer a lab report/,
-  );
+  await assert.rejects(saveAnswers(out, new Map([["A?", "a"]])), /no longer a lab report/);
   assert.equal(await readFile(out, "utf8"), "<p>Mine</p>");
 });
 
@@ -273,7 +258,7 @@ test("what is typed while the report is written anew goes into the new one", asy
   const { out, text } = await write("race.html", { questions: ["A?", "B?"] });
   const [a = assert.fail(), b = assert.fail()] = fieldsIn(text).slice(-2);
   const drawn: string[] = [];
-  const file = new ReportFile(out, inEnglish, (html) => drawn.push(html));
+  const file = new ReportFile(out, (html) => drawn.push(html));
   await file.save();
   const writing = file.replace(async () => {
     file.type(a, "a");
@@ -287,7 +272,7 @@ test("what is typed while the report is written anew goes into the new one", asy
 
 test("typing never overwrites a file that has become something else, and is saved later", async () => {
   const { out, text } = await write("other.html");
-  const file = new ReportFile(out, inEnglish, () => {});
+  const file = new ReportFile(out, () => {});
   file.type(fieldsIn(await file.save())[0] ?? assert.fail(), "Ann");
   await writeFile(out, "<p>Mine</p>");
   await assert.rejects(file.save(), /no longer a lab report/);

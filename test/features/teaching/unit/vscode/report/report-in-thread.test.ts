@@ -14,7 +14,7 @@ longTest("a report that is cancelled leaves nothing", async () => {
   try {
     const cancelling = new AbortController();
     const out = join(folder, "lab.html");
-    const request = { source, folder: null, out, replaces: false, strings: {} };
+    const request = { source, folder: null, out, replaces: false };
     const writing = reportInThread({
       thread: workerThread("report"),
       request,

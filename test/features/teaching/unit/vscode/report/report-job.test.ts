@@ -27,7 +27,7 @@ test("a report asks the questions of the workspace's task, and a broken task is 
   const [task, out] = [join(folder, "lab.jsonc"), join(folder, "lab-report.html")];
   const source = join(kept, "raft-lab");
   const write = () =>
-    reportJob({ source, folder: null, out, taskFolder: folder, replaces: true, strings: {} }, link);
+    reportJob({ source, folder: null, out, taskFolder: folder, replaces: true }, link);
   await mkdir(task);
   assert.equal((await write()).kind, "unreadTask");
   await rm(task, { recursive: true });
@@ -44,7 +44,7 @@ test("a report asks the questions of the workspace's task, and a broken task is 
 test("a report that earns less waits for a question, and a better one does not", async () => {
   const student = await labStudent();
   const { run: source, folder, report: out } = student.paths;
-  const request = { source, folder, out, replaces: true, keepsBetter: true, strings: {} };
+  const request = { source, folder, out, replaces: true, keepsBetter: true };
   await student.does("crash n1");
   await student.writesReport();
   await student.does('submit "x=1"', "crash n1", "restart n1");
@@ -70,7 +70,7 @@ longTest(
       "raft-practice.json": answersFileText("Anna"),
     });
     const [out, answers] = [join(taskFolder, "r.html"), join(taskFolder, "raft-practice.json")];
-    const request = { source: join(kept, "raft-lab"), folder: null, out, taskFolder, strings: {} };
+    const request = { source: join(kept, "raft-lab"), folder: null, out, taskFolder };
     const shown = async (own: Partial<ReportTask>) => {
       await reportJob({ ...request, replaces: true, ...own }, link);
       const html = await readFile(out, "utf8");

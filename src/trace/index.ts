@@ -109,7 +109,7 @@ export {
 export { Recorder } from "./recorder.ts";
 export { changesLogs, ReplacementTracker, type Replacement } from "./replacements.ts";
 export { Replay } from "./replay.ts";
-export { isIdenticalEntry } from "./stored-logs.ts";
+export { isIdenticalEntry } from "./identical-entry.ts";
 export {
   termColourCount,
   termColourNumber,

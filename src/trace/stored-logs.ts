@@ -2,13 +2,12 @@ import {
   append,
   lastIndex,
   logAfter,
-  sameEntry,
   slice,
   truncateFrom,
-  type Entry,
   type Log,
   type LogIndex,
 } from "../raft/index.ts";
+import { isIdenticalEntry } from "./identical-entry.ts";
 import type { RecordOf, RecordToStore } from "./schema-records.ts";
 
 /** How many entries are compared, written or read at a time. */
@@ -99,20 +98,4 @@ function* lastCommonIndex(log: Log, other: Log): Generator<null, LogIndex> {
     yield null;
   }
   return Math.max(end, log.start);
-}
-
-/** True if two entries are equal in everything, also in values that Raft itself does not compare. */
-export function isIdenticalEntry(one: Entry, other: Entry | undefined): boolean {
-  if (one === other) return true;
-  if (other === undefined || !sameEntry(one, other)) return false;
-  if (one.kind === "noOp") return true;
-  if (one.kind !== "command" || other.kind !== "command") {
-    return JSON.stringify(one) === JSON.stringify(other);
-  }
-  const [mark, otherMark] = [one.session, other.session];
-  return (
-    mark?.client === otherMark?.client &&
-    mark?.sequence === otherMark?.sequence &&
-    mark?.time === otherMark?.time
-  );
 }

@@ -39,6 +39,7 @@ export {
   unreadMessagesText,
   classifyFinding,
   guessesRemark,
+  withGuesses,
   type Assumption,
   type AssumptionStrength,
   type UncheckedReason,

@@ -1,18 +1,4 @@
-export { isObservedByRunKind, seedOf, type RunOrigin } from "./run-origin.ts";
-export {
-  decodeTrace,
-  encodeEvent,
-  issueText,
-  lineLimit,
-  TraceDecoder,
-  TraceEncoder,
-  traceHeader,
-  traceText,
-  type TraceFinding,
-  type TraceMetadata,
-  type TraceProblem,
-  type TraceRemark,
-} from "./codec.ts";
+export { isObservedByRunKind, seedOf, runOriginSchema, type RunOrigin } from "./run-origin.ts";
 export { diagnosisSchema, parseDiagnosis, violationKinds } from "./diagnosis.ts";
 export type {
   ActionId,
@@ -117,7 +103,7 @@ export {
   termColoursOf,
   type TermColours,
 } from "./term-colours.ts";
-export { messageIdSchema, messageSchema, refusalSchema, responseSchema } from "./schema.ts";
+export * from "./schema-values.ts";
 export {
   recogniseVariables,
   variablesAfter,

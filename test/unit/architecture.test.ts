@@ -32,6 +32,7 @@ const replayed = [
   "raft",
   "trace",
   "rules",
+  "rules/linearizability",
   "cluster",
   "driver",
   "sources/simulator",
@@ -78,6 +79,9 @@ function wrongImportsIn(file: SourceFile): readonly string[] {
     if (!mayImport(folder, other)) {
       return [`${path} imports ${resolved}: layer-table.ts does not let ${folder} import ${other}`];
     }
+    const users = layers.get(other)?.usedOnlyBy;
+    if (users?.some((user) => `${path}/`.startsWith(`${user}/`)) === false)
+      return [`${path} imports ${resolved}: layer-table.ts keeps ${other} off the main path`];
     // A host, its entries and a feature's part of it have no index: it would load everything at activation.
     if (/^hosts\/|^entries$|\/(?:cli|vscode|web)$/.test(other)) return [];
     // Parts of a folder that need Node or a page are in their own folder, with their own index.
@@ -111,6 +115,13 @@ test("outside the features, only an entry may import one", () => {
     (layer) => !/^(?:features|entries|extension)/.test(layer.folder),
   ))
     assert.match(faults(`${folder}/planted.ts`), /does not let/);
+});
+
+test("a layer off the main path is found in a file that is not listed as its user", () => {
+  const faults = (path: string) =>
+    wrongImportsIn(importing(path, "rules/linearizability/index.ts")).join();
+  assert.equal(faults("features/own-nodes/planted.ts"), "");
+  assert.match(faults("run/planted.ts"), /off the main path/);
 });
 
 test("a feature may use another only through the index at its top, and never in a circle", () => {

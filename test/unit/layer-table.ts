@@ -4,6 +4,8 @@ export interface Layer {
   readonly job: string;
   /** The layers that it may import. A name includes the layers inside its folder. */
   readonly imports: readonly string[];
+  /** For a layer off the main path: no other files may import it, whatever their layers allow. */
+  readonly usedOnlyBy?: readonly string[];
   /** `node` stands for Node's own modules. A folder named `node` may use them in any layer. */
   readonly packages?: readonly string[];
 }
@@ -19,7 +21,7 @@ const mainLayers: readonly Layer[] = [
   { folder: "raft", job: "the algorithm", imports: [] },
   {
     folder: "trace",
-    job: "events, the cluster that they describe, their codec",
+    job: "events, and the cluster that they describe",
     imports: ["raft"],
     packages: ["valibot"],
   },
@@ -27,8 +29,14 @@ const mainLayers: readonly Layer[] = [
   { folder: "driver", job: "one node at work, in any world", imports: core },
   {
     folder: "rules",
-    job: "the rule book; detectors for a trace and for client histories",
+    job: "the rule book, and the detectors for a trace",
     imports: [...core, "platform"],
+  },
+  {
+    folder: "rules/linearizability",
+    job: "checks what the clients of a program have seen",
+    imports: [...core, "rules"],
+    usedOnlyBy: ["features"],
   },
   {
     folder: "run",
@@ -103,7 +111,7 @@ const mainLayers: readonly Layer[] = [
   },
   {
     folder: "views/wording/narrator",
-    job: "says why a node did something, short or long",
+    job: "says why a node did something",
     imports: [...core, "views/wording"],
   },
   { folder: "views/frame", job: "connects a page to its host", imports: ["trace"] },

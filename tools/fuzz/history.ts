@@ -1,6 +1,7 @@
 import * as v from "valibot";
 import type { Operation } from "../../src/rules/linearizability/index.ts";
-import { issueText, readJson } from "../../src/trace/index.ts";
+import { issueText } from "../../src/sources/saved/codec/codec.ts";
+import { readJson } from "../../src/trace/index.ts";
 
 /** The operation as one line of JSON, without its newline. A history is JSON Lines. */
 export function encodeOperation(operation: Operation): string {

@@ -22,7 +22,7 @@ const filesPerProcess = { pure: 40, timed: 10 };
 
 /** The code of these tests is deterministic and does no I/O, so it is the same on every system. */
 const onlyComputing =
-  /\/unit\/(?:raft|trace|cluster|driver|rules|fuzz|run\/history|sources\/simulator|observed)\//;
+  /\/unit\/(?:raft|trace|cluster|driver|rules|fuzz|run\/history|sources\/(?:simulator|saved\/codec)|observed)\//;
 
 /** @typedef {import("./tap.mjs").TestResult} TestResult */
 

@@ -1,6 +1,5 @@
 import type { TraceEvent } from "../../trace/index.ts";
-import { citeRule, type Finding } from "../finding.ts";
-import { withGuesses, type Assumption } from "../verdict.ts";
+import { citeRule, withGuesses, type Finding, type Assumption } from "../index.ts";
 import { checkHistory } from "./check-history.ts";
 import {
   historyWithoutGuesses,

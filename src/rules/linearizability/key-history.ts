@@ -1,5 +1,5 @@
 import type { TraceEvent } from "../../trace/index.ts";
-import type { Assumption } from "../verdict.ts";
+import type { Assumption } from "../index.ts";
 import type { Operation } from "./operation.ts";
 
 /** What a client asks a student's node. */

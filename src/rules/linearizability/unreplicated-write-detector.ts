@@ -1,7 +1,6 @@
 import type { Term } from "../../raft/index.ts";
 import type { TraceEvent } from "../../trace/index.ts";
-import { citeRule, type Finding } from "../finding.ts";
-import { withGuesses } from "../verdict.ts";
+import { citeRule, withGuesses, type Finding } from "../index.ts";
 import type { KeyValueRequest, OperationOutcome } from "./key-history.ts";
 import { truncateMiddle } from "./violation.ts";
 

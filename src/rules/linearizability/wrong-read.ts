@@ -1,6 +1,6 @@
 import { invariant } from "../../raft/index.ts";
 import type { TraceEvent } from "../../trace/index.ts";
-import type { Finding } from "../finding.ts";
+import type { Finding } from "../index.ts";
 import { expectedCasValue, valueWritten, type ClientExchange } from "./key-history.ts";
 import { truncateMiddle } from "./violation.ts";
 

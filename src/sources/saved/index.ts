@@ -3,7 +3,7 @@
 // No sentence may depend on what a gap in the history hides.
 //
 // A report or an exported page that is opened as a run is only searched as text. The web host imports only
-// `reading/`, `writing/` and `packed/`, which need no Node.
+// `codec/`, `reading/`, `writing/` and `packed/`, which need no Node.
 
 export {
   countLineEnds,
@@ -59,3 +59,4 @@ export {
   type HistoryPartId,
   type StoredFile,
 } from "./cluster-history/history-files.ts";
+export type { TraceMetadata } from "./codec/codec.ts";

@@ -6,7 +6,7 @@ import { join } from "node:path";
 import { after, before } from "node:test";
 import { checkHistory } from "../../../src/rules/linearizability/index.ts";
 import { decodeHistory } from "../../../tools/fuzz/index.ts";
-import { decodeTrace } from "../../../src/trace/index.ts";
+import { decodeTrace } from "../../../src/sources/saved/codec/codec.ts";
 import { longTest } from "../../support/long-test.ts";
 
 const command = join(import.meta.dirname, "../../../tools/fuzz/seeds.ts");

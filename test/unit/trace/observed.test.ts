@@ -1,12 +1,10 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { logOf, simpleConfiguration } from "../../../src/raft/index.ts";
+import { decodeTrace, encodeEvent, traceHeader } from "../../../src/sources/saved/codec/codec.ts";
 import {
-  decodeTrace,
   emptyView,
-  encodeEvent,
   Replay,
-  traceHeader,
   viewAfter,
   type ClusterView,
   type TraceEvent,

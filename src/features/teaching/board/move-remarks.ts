@@ -5,15 +5,17 @@ import type { CitedSentence } from "../../../views/wording/index.ts";
 import {
   formatReadResult,
   formatShortCommand,
+  nodeName,
+} from "../../../views/wording/narrator/index.ts";
+import {
   ignoredRuleRemark,
   keyRemark,
   minorRemark,
-  nodeName,
   remark,
-  stepRemarks,
   type BoardStep,
   type Remark,
-} from "../../../views/wording/narrator/index.ts";
+} from "./remarks/remark.ts";
+import { stepRemarks } from "./remarks/step-remarks.ts";
 
 const maxSentences = 3;
 

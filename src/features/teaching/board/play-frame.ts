@@ -5,7 +5,7 @@ import type { CitedSentence } from "../../../views/wording/index.ts";
 import { createBoard, type BoardOptions } from "./create-board.ts";
 import { lastMoveRemarks, selectMainRemarks } from "./move-remarks.ts";
 import { changedSpots, lastMoveText } from "./board-frame.ts";
-import type { Remark } from "../../../views/wording/narrator/index.ts";
+import type { Remark } from "./remarks/remark.ts";
 
 /**
  * The lines of one frame. A line is a move, or a step such as `elect n1 by n2`, `talk n1 n2` or

@@ -4,7 +4,7 @@ import type { NodeId } from "../../../raft/index.ts";
 import type { History } from "../../../run/history/index.ts";
 import type { FolderView } from "../../../sources/node-files/index.ts";
 import { createNameLookup, type FormatContext } from "../../../views/wording/sentences/index.ts";
-import type { TraceMetadata } from "../../../trace/index.ts";
+import type { TraceMetadata } from "../../../sources/saved/index.ts";
 import { unobservedStateNote } from "../../../views/wording/index.ts";
 import { catchUpTopic } from "./catch-up-sections.ts";
 import { withNamesOfRun } from "./log-lags.ts";

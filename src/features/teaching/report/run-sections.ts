@@ -10,7 +10,7 @@ import { eventText, type FormatContext } from "../../../views/wording/sentences/
 import { stepTexts } from "../../../views/wording/narrator/index.ts";
 import type { NodeId } from "../../../raft/index.ts";
 import { formatNodeList } from "./node-lists.ts";
-import type { TraceMetadata } from "../../../trace/index.ts";
+import type { TraceMetadata } from "../../../sources/saved/index.ts";
 import {
   clusterCaption,
   electionSince,

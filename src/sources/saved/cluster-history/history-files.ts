@@ -1,5 +1,6 @@
 import { conflictOriginalOf } from "../../../platform/index.ts";
-import { readJson, TraceEncoder } from "../../../trace/index.ts";
+import { readJson } from "../../../trace/index.ts";
+import { TraceEncoder } from "../codec/codec.ts";
 import { historyAuthor } from "../reading/remark-authors.ts";
 
 // A cluster's history is all its runs. Each run is stored in parts, and each part is a saved run of its own.

@@ -15,7 +15,8 @@ import {
 } from "../../../platform/node/index.ts";
 import { invariant } from "../../../raft/index.ts";
 import type { History } from "../../../run/history/index.ts";
-import { TraceEncoder, type TraceEvent } from "../../../trace/index.ts";
+import { TraceEncoder } from "../codec/codec.ts";
+import type { TraceEvent } from "../../../trace/index.ts";
 import { serializeEvents, serializeRunStart, type RunMetadata } from "../writing/serialize-run.ts";
 import { MilestoneFinder } from "../cluster-history/milestone-finder.ts";
 import {

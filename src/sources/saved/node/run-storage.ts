@@ -10,7 +10,7 @@ import {
   writeAtEnd,
   writeAtomically,
 } from "../../../platform/node/index.ts";
-import { TraceEncoder } from "../../../trace/index.ts";
+import { TraceEncoder } from "../codec/codec.ts";
 import { CutPoints } from "../cut-points.ts";
 import { isIdleEvent, RunBackups } from "./run-backups.ts";
 import { replaceFileStart } from "./replace-file-start.ts";

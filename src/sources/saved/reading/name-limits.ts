@@ -1,5 +1,6 @@
 import type { NodeId } from "../../../raft/index.ts";
-import type { Moment, TraceEvent, TraceMetadata } from "../../../trace/index.ts";
+import type { Moment, TraceEvent } from "../../../trace/index.ts";
+import type { TraceMetadata } from "../codec/codec.ts";
 
 /**
  * How many different nodes, and different variables, a saved run may name. Each event copies the map of the

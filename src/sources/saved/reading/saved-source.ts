@@ -10,18 +10,20 @@ import { citeRule, importedFinding, type Diagnosis, type Finding } from "../../.
 import type { Bookmark, RunSink, RunSource } from "../../../run/index.ts";
 import {
   isObservedByRunKind,
-  lineLimit,
   parseDiagnosis,
   parseLogSummary,
   scriptEndAction,
-  TraceDecoder,
   type LogSummary,
   type TraceEvent,
+} from "../../../trace/index.ts";
+import {
+  lineLimit,
+  TraceDecoder,
   type TraceFinding,
   type TraceMetadata,
   type TraceProblem,
   type TraceRemark,
-} from "../../../trace/index.ts";
+} from "../codec/codec.ts";
 import { scenarioSpeed } from "../../scenario/index.ts";
 import { maxNamesInRun, NameLimits } from "./name-limits.ts";
 import { diagnosis, gap, logs, scenario, user } from "./remark-authors.ts";

@@ -1,13 +1,8 @@
 import { exportedFinding, type Diagnosis, type Finding } from "../../../rules/index.ts";
 import { excerptOf, type History } from "../../../run/history/index.ts";
 import type { Member } from "../../../cluster/index.ts";
-import {
-  TraceEncoder,
-  type LogSummary,
-  type TraceEvent,
-  type TraceMetadata,
-  type TraceRemark,
-} from "../../../trace/index.ts";
+import { TraceEncoder, type TraceMetadata, type TraceRemark } from "../codec/codec.ts";
+import type { LogSummary, TraceEvent } from "../../../trace/index.ts";
 import type { Bookmark, Run } from "../../../run/index.ts";
 import { diagnosis, gap, logs, scenario, user } from "../reading/remark-authors.ts";
 

@@ -1,5 +1,5 @@
 // Says why a node did something. The reasons are data (`trace/reasons`). `long` formats them for the panel and
-// the report, and `short` for the board of a puzzle or a question.
+// the report. The board of a puzzle or a question has shorter remarks, which share `phrases.ts`.
 export { stepTexts } from "./long/explain-step.ts";
 export {
   formatEntryIndexRange,
@@ -9,13 +9,6 @@ export {
   formatShortCommand,
   formatShortEntry,
   nodeName,
-} from "./short/phrases.ts";
-export {
-  ignoredRuleRemark,
-  keyRemark,
-  minorRemark,
-  remark,
-  type BoardStep,
-  type Remark,
-} from "./short/remark.ts";
-export { stepRemarks } from "./short/step-remarks.ts";
+  formatUnambiguousRange,
+} from "./phrases.ts";
+export { sectionOfRule } from "./section-of-rule.ts";

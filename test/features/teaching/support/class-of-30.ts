@@ -1,12 +1,8 @@
 import { readdir, readFile, mkdir, writeFile } from "node:fs/promises";
 import { dirname, join } from "node:path";
 import { parseScenario, runScenario } from "../../../../src/sources/scenario/index.ts";
-import {
-  initialMoment,
-  TraceEncoder,
-  type TraceEvent,
-  type TraceMetadata,
-} from "../../../../src/trace/index.ts";
+import { initialMoment, type TraceEvent } from "../../../../src/trace/index.ts";
+import { TraceEncoder, type TraceMetadata } from "../../../../src/sources/saved/codec/codec.ts";
 import { WrittenCluster, type Files } from "../../../logs/written-cluster.ts";
 import { createZip, type ZipEntry } from "../../../support/create-zip.ts";
 

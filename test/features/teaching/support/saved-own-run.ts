@@ -5,7 +5,7 @@ import { citeRule, type Certainty } from "../../../../src/rules/index.ts";
 import { Run } from "../../../../src/run/index.ts";
 import { openRunFromBytes, runMetadataOf } from "../../../../src/sources/saved/index.ts";
 import { serializeRun } from "../../../../src/sources/saved/writing/serialize-run.ts";
-import { TraceEncoder } from "../../../../src/trace/index.ts";
+import { TraceEncoder } from "../../../../src/sources/saved/codec/codec.ts";
 import { command, ObservedRunBuilder } from "../../../support/observed-run.ts";
 
 export interface OwnRunPlan {

@@ -9,8 +9,8 @@ import {
   decodeTrace,
   encodeEvent,
   traceHeader,
-  type TraceEvent,
-} from "../../../../src/trace/index.ts";
+} from "../../../../src/sources/saved/codec/codec.ts";
+import type { TraceEvent } from "../../../../src/trace/index.ts";
 import { caseCount } from "../../../support/case-count.ts";
 
 // A source may record only some kinds of events. The kinds that a check names in `needs` must be

@@ -9,7 +9,8 @@ import {
   recipeFromBranchPoint,
   Simulator,
 } from "../../../../src/sources/simulator/index.ts";
-import { TraceDecoder, TraceEncoder, type TraceEvent } from "../../../../src/trace/index.ts";
+import { TraceDecoder, TraceEncoder } from "../../../../src/sources/saved/codec/codec.ts";
+import type { TraceEvent } from "../../../../src/trace/index.ts";
 import { longTest } from "../../../support/long-test.ts";
 
 const options = {

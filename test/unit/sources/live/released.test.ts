@@ -5,7 +5,8 @@ import { suite, test } from "node:test";
 import * as v from "valibot";
 import { visibleNamesIn } from "../../../support/visible-names.ts";
 import { inspectFolder } from "../../../../src/sources/live/index.ts";
-import { decodeTrace, Replay } from "../../../../src/trace/index.ts";
+import { decodeTrace } from "../../../../src/sources/saved/codec/codec.ts";
+import { Replay } from "../../../../src/trace/index.ts";
 import {
   holdsAcknowledged,
   readExpectation,

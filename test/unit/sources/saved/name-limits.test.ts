@@ -2,7 +2,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { History } from "../../../../src/run/history/index.ts";
 import { openRunFromBytes } from "../../../../src/sources/saved/index.ts";
-import { TraceEncoder } from "../../../../src/trace/index.ts";
+import { TraceEncoder } from "../../../../src/sources/saved/codec/codec.ts";
 
 /** Opens a recording with these members and events. */
 function opened(events: readonly object[], ids: readonly string[] = []) {

@@ -23,7 +23,8 @@ import {
   saveRun,
   type RunMetadata,
 } from "../../../../src/sources/saved/index.ts";
-import { encodeEvent, type NodeHappening, type TraceEvent } from "../../../../src/trace/index.ts";
+import { encodeEvent } from "../../../../src/sources/saved/codec/codec.ts";
+import type { NodeHappening, TraceEvent } from "../../../../src/trace/index.ts";
 import {
   fairWeather,
   RandomGenerator,

@@ -11,7 +11,7 @@ import {
   Simulator,
   weatherForPreset,
 } from "../../../../src/sources/simulator/index.ts";
-import { encodeEvent } from "../../../../src/trace/index.ts";
+import { encodeEvent } from "../../../../src/sources/saved/codec/codec.ts";
 import { longTest } from "../../../support/long-test.ts";
 
 const root = join(import.meta.dirname, "../../../..");

@@ -13,7 +13,7 @@ import {
 } from "../../../../raft/index.ts";
 import type { NodeStep } from "../../../../trace/index.ts";
 import { sectionOfRule } from "../section-of-rule.ts";
-import { formatEntryIndexRange } from "../short/phrases.ts";
+import { formatEntryIndexRange } from "../phrases.ts";
 
 // The types and the phrases that all files of this folder use.
 

@@ -3,7 +3,7 @@ import { gzipSync } from "node:zlib";
 import { defaultTask } from "../../../../../src/features/teaching/marking/index.ts";
 import { markClass } from "../../../../../src/features/teaching/marking/node/index.ts";
 import { initialMoment } from "../../../../../src/trace/index.ts";
-import { TraceEncoder } from "../../../../../src/trace/index.ts";
+import { TraceEncoder } from "../../../../../src/sources/saved/codec/codec.ts";
 import { RandomGenerator } from "../../../../../src/sources/simulator/index.ts";
 import { caseCount } from "../../../../support/case-count.ts";
 import { longTest } from "../../../../support/long-test.ts";

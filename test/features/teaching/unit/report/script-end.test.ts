@@ -10,7 +10,8 @@ import {
 } from "../../../../../src/sources/saved/index.ts";
 import { serializeRun } from "../../../../../src/sources/saved/writing/serialize-run.ts";
 import { reportOfRun } from "../../../../../src/features/teaching/report/report-of-run.ts";
-import { scriptEndAction, TraceEncoder } from "../../../../../src/trace/index.ts";
+import { scriptEndAction } from "../../../../../src/trace/index.ts";
+import { TraceEncoder } from "../../../../../src/sources/saved/codec/codec.ts";
 import { loadPictureRenderer } from "../../../../../src/views/pictures/index.ts";
 import { NodeOutputLines } from "../../../../../src/views/presenter/index.ts";
 import { ObservedRunBuilder } from "../../../../support/observed-run.ts";

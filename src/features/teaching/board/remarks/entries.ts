@@ -21,7 +21,7 @@ import {
   formatShortEntry,
   formatUnambiguousRange,
   nodeName,
-} from "./phrases.ts";
+} from "../../../../views/wording/narrator/index.ts";
 import {
   ignoredRuleRemark,
   keyRemark,

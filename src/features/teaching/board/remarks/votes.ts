@@ -14,8 +14,7 @@ import {
   type MessageOfKind,
   type VoteObjection,
 } from "../../../../trace/index.ts";
-import { sectionOfRule } from "../section-of-rule.ts";
-import { nodeName } from "./phrases.ts";
+import { sectionOfRule, nodeName } from "../../../../views/wording/narrator/index.ts";
 import {
   ignoredRuleRemark,
   keyRemark,

@@ -8,7 +8,7 @@ import {
   proposalRemarks,
   readRemarks,
 } from "./leader.ts";
-import { nodeName } from "./phrases.ts";
+import { nodeName } from "../../../../views/wording/narrator/index.ts";
 import {
   ignoredRuleRemark,
   keyRemark,

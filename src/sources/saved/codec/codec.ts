@@ -1,9 +1,7 @@
 import * as v from "valibot";
-import { append, logAfter, slice, type Message } from "../raft/index.ts";
+import { append, logAfter, slice, type Message } from "../../../raft/index.ts";
 import { compileGuard } from "./compile-guard.ts";
-import type { MessageId, TraceEvent } from "./event.ts";
-import { readJson } from "./json.ts";
-import type { Moment } from "./moment.ts";
+import { readJson, type MessageId, type TraceEvent, type Moment } from "../../../trace/index.ts";
 import { RecordReader, RecordWriter } from "./records.ts";
 import { recordSchema, type RecordToStore, type StoredRecord } from "./schema-records.ts";
 import { storedEventSchema } from "./schema.ts";

@@ -1,17 +1,19 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { logOf, type Entry } from "../../../src/raft/index.ts";
-import { lineLimit } from "../../../src/trace/codec.ts";
+import { logOf, type Entry } from "../../../../../src/raft/index.ts";
 import {
+  lineLimit,
   decodeTrace,
   encodeEvent,
-  initialMoment,
   TraceEncoder,
   traceText,
+  type TraceMetadata,
+} from "../../../../../src/sources/saved/codec/codec.ts";
+import {
+  initialMoment,
   type NodeHappening,
   type TraceEvent,
-  type TraceMetadata,
-} from "../../../src/trace/index.ts";
+} from "../../../../../src/trace/index.ts";
 
 // Tests that everything that was written can be read again, however long a text or a list in it is.
 

@@ -1,4 +1,4 @@
-import { isStartEntry, typedCommand, valueText } from "../../../../cluster/index.ts";
+import { isStartEntry, typedCommand, valueText } from "../../../cluster/index.ts";
 import {
   slice,
   termAt,
@@ -6,7 +6,7 @@ import {
   type Log,
   type LogIndex,
   type NodeId,
-} from "../../../../raft/index.ts";
+} from "../../../raft/index.ts";
 
 // The parts of sentences about a board.
 

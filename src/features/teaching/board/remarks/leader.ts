@@ -10,7 +10,7 @@ import {
   type LogIndex,
   type RaftState,
 } from "../../../../raft/index.ts";
-import { joinWithAnd } from "../../index.ts";
+import { joinWithAnd } from "../../../../views/wording/index.ts";
 import {
   commitReasonOf,
   findNewAcknowledgement,
@@ -23,7 +23,7 @@ import {
   formatEntryWithIndex,
   formatUnambiguousRange,
   nodeName,
-} from "./phrases.ts";
+} from "../../../../views/wording/narrator/index.ts";
 import {
   ignoredRuleRemark,
   keyRemark,

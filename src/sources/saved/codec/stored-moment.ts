@@ -1,10 +1,13 @@
-import type { NodeId, RaftState, Role, Snapshot } from "../raft/index.ts";
-import type { MessageId } from "./event.ts";
-import type { InFlightMessage } from "./in-flight-messages.ts";
-import type { LostMessage, Moment } from "./moment.ts";
+import type { NodeId, RaftState, Role, Snapshot } from "../../../raft/index.ts";
+import type {
+  MessageId,
+  InFlightMessage,
+  LostMessage,
+  Moment,
+  NodeView,
+} from "../../../trace/index.ts";
 import type { RecordOf, RecordToStore } from "./schema-records.ts";
 import type { LogReader, LogWriter } from "./stored-logs.ts";
-import type { NodeView } from "./view.ts";
 
 /**
  * Yields the records of a moment. Null means: the next record needs more work, so the caller can let

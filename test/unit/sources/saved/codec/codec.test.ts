@@ -1,8 +1,8 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import * as fc from "fast-check";
-import { runSeed } from "../../../tools/fuzz/index.ts";
-import { logOf, type Entry } from "../../../src/raft/index.ts";
+import { runSeed } from "../../../../../tools/fuzz/index.ts";
+import { logOf, type Entry } from "../../../../../src/raft/index.ts";
 import {
   decodeTrace,
   encodeEvent,
@@ -10,11 +10,11 @@ import {
   TraceDecoder,
   traceHeader,
   traceText,
-} from "../../../src/trace/codec.ts";
-import type { TraceEvent } from "../../../src/trace/index.ts";
-import { codePoint } from "../../support/code-point.ts";
-import { caseCount } from "../../support/case-count.ts";
-import { events, record } from "./arbitraries.ts";
+} from "../../../../../src/sources/saved/codec/codec.ts";
+import type { TraceEvent } from "../../../../../src/trace/index.ts";
+import { codePoint } from "../../../../support/code-point.ts";
+import { caseCount } from "../../../../support/case-count.ts";
+import { events, record } from "../../../trace/arbitraries.ts";
 
 const voted: TraceEvent = {
   seq: 0,

@@ -1,5 +1,5 @@
 import * as v from "valibot";
-import { countSchema } from "./schema-values.ts";
+import { countSchema } from "../../../trace/index.ts";
 
 /**
  * A text or a list with more characters than this is written in parts of this size. So no line takes much

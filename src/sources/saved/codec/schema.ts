@@ -1,5 +1,5 @@
 import * as v from "valibot";
-import { rules } from "../raft/index.ts";
+import { rules } from "../../../raft/index.ts";
 import {
   actionIdSchema,
   changeSchema,
@@ -29,7 +29,7 @@ import {
   termSchema,
   timingSchema,
   transferOutcomeSchema,
-} from "./schema-values.ts";
+} from "../../../trace/index.ts";
 
 export {
   messageIdSchema,
@@ -37,7 +37,7 @@ export {
   millisSchema,
   refusalSchema,
   responseSchema,
-} from "./schema-values.ts";
+} from "../../../trace/index.ts";
 
 const stamp = { seq: countSchema, time: millisSchema };
 const nodeEventFields = {

@@ -1,5 +1,5 @@
 import * as v from "valibot";
-import { rules } from "../raft/index.ts";
+import { rules } from "../../../raft/index.ts";
 import {
   configurationSchema,
   countSchema,
@@ -19,8 +19,8 @@ import {
   snapshotSchema,
   termSchema,
   timingSchema,
-} from "./schema-values.ts";
-import { runOriginSchema } from "./run-origin.ts";
+  runOriginSchema,
+} from "../../../trace/index.ts";
 
 // The records of a trace that are no events: what the trace is about, and the moment at which it begins.
 // A record that needs a log has only the number of that log: see `LogWriter`.

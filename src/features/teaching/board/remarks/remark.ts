@@ -1,7 +1,7 @@
 import type { Effect, Log, RuleId } from "../../../../raft/index.ts";
-import type { CitedSentence } from "../../index.ts";
+import type { CitedSentence } from "../../../../views/wording/index.ts";
 import type { NodeStep } from "../../../../trace/index.ts";
-import { sectionOfRule } from "../section-of-rule.ts";
+import { sectionOfRule } from "../../../../views/wording/narrator/index.ts";
 
 /** One step of a node in a game, and what came of it. */
 export interface BoardStep extends NodeStep {

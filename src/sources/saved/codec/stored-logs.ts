@@ -6,8 +6,8 @@ import {
   truncateFrom,
   type Log,
   type LogIndex,
-} from "../raft/index.ts";
-import { isIdenticalEntry } from "./identical-entry.ts";
+} from "../../../raft/index.ts";
+import { isIdenticalEntry } from "../../../trace/index.ts";
 import type { RecordOf, RecordToStore } from "./schema-records.ts";
 
 /** How many entries are compared, written or read at a time. */

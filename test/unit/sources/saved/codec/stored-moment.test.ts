@@ -1,18 +1,17 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { RandomGenerator } from "../../../src/sources/simulator/index.ts";
+import { RandomGenerator } from "../../../../../src/sources/simulator/index.ts";
 import {
   decodeTrace,
   TraceDecoder,
   TraceEncoder,
-  type Moment,
-  type TraceEvent,
   type TraceMetadata,
-} from "../../../src/trace/index.ts";
-import { caseCount } from "../../support/case-count.ts";
-import { longTest } from "../../support/long-test.ts";
-import { virtualRun } from "../../support/virtual-run.ts";
-import { historyOf, runWithMembershipChanges, simulateRun } from "../run/history/runs.ts";
+} from "../../../../../src/sources/saved/codec/codec.ts";
+import type { Moment, TraceEvent } from "../../../../../src/trace/index.ts";
+import { caseCount } from "../../../../support/case-count.ts";
+import { longTest } from "../../../../support/long-test.ts";
+import { virtualRun } from "../../../../support/virtual-run.ts";
+import { historyOf, runWithMembershipChanges, simulateRun } from "../../../run/history/runs.ts";
 
 // A trace may begin with any moment. Read back, the moment must be the same.
 

@@ -1,10 +1,10 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import * as v from "valibot";
-import { paperTiming } from "../../../src/raft/index.ts";
-import { fairWeather, Simulator } from "../../../src/sources/simulator/index.ts";
-import { compileGuard } from "../../../src/trace/compile-guard.ts";
-import { storedEventSchema } from "../../../src/trace/schema.ts";
+import { paperTiming } from "../../../../../src/raft/index.ts";
+import { fairWeather, Simulator } from "../../../../../src/sources/simulator/index.ts";
+import { compileGuard } from "../../../../../src/sources/saved/codec/compile-guard.ts";
+import { storedEventSchema } from "../../../../../src/sources/saved/codec/schema.ts";
 
 /** The value with one of its parts replaced, removed or added, in every way. */
 function* mutationsOf(value: unknown): Generator {

@@ -7,7 +7,13 @@ import { featureNames, featureOf } from "./test-files.mjs";
 const everyStage = [...forTest, ...forAll, ...forRelease];
 
 /** Each of these runs a part of a stage that the release runs whole. */
-const parts = ["seeds", "seeds:more", "regexes", "environments"];
+const parts = [
+  ...everyStage.map(({ name }) => name).filter((name) => name.endsWith(":long")),
+  "seeds",
+  "seeds:more",
+  "regexes",
+  "environments",
+];
 
 /** @type {ReadonlyMap<string, readonly Stage[]>} */
 const sets = new Map([
@@ -37,9 +43,7 @@ export function chooseStages(set, names = []) {
   if (wanted.length === 0) throw new Error("These stages have no test files.");
   const chosen = [...wanted, ...wanted.flatMap(stagesBefore)];
   const stages = everyStage.flatMap(({ name }) => chosen.find((each) => each.name === name) ?? []);
-  if (set !== "release") return stages;
-  // The tests that need only Node run whole in the stage `series`.
-  return stages.map((stage) => (stage.needs === undefined ? stage : whole(stage)));
+  return set === "release" ? stages.map(whole) : stages;
 }
 
 /**

@@ -27,6 +27,7 @@ const pureOfFeatures = unit.pure.filter(
 );
 const pure = unit.pure.filter((file) => !pureOfFeatures.includes(file));
 const oneByOne = "--test-concurrency=1";
+const shortTimeout = "--test-timeout=300000";
 
 /** The tests of a folder that need one more program are a stage of their own, so that the others run without it. */
 const withDelve = [
@@ -47,7 +48,6 @@ const pythonJourney = "test/features/own-nodes/window/own-nodes.test.ts";
 /** These tests need git, or pack the extension and the library, which takes too long for `npm test`. */
 const shipped = testsAt("commands/package");
 const commands = testsWithout("commands", shipped);
-const testsWithSeries = testsImporting("case-count.ts", ["commands", "unit"].flatMap(testsAt));
 /** The stage `packaged` runs these. */
 const vsixTests = testsAt("vscode/suite-vsix");
 
@@ -147,7 +147,6 @@ export const forAll = [
  * @type {readonly Stage[]}
  */
 export const forRelease = [
-  whole(nodeTests("series", "timed", testsWithSeries, [oneByOne])),
   seeds("seeds:1000", 1, 1000),
   whole(nodeTests("environments:20", "timed", testsAt("environments"))),
   { name: "package", kind: "exclusive", parameters: ["tools/build/package.mjs"], after: ["build"] },
@@ -195,13 +194,22 @@ export const forRelease = [
 ];
 
 /**
- * The same stage with all its repetitions, and with each series to its end.
+ * The same stage with all its repetitions and long tests, and with each series to its end.
  *
  * @param {Stage} stage
  * @returns {Stage}
  */
 export function whole(stage) {
-  return { ...stage, environment: { ...stage.environment, RAFT_LAB_TESTS: "whole" } };
+  const isShort = stage.parameters.includes(shortTimeout);
+  return {
+    ...stage,
+    parameters: stage.parameters.filter((each) => each !== shortTimeout),
+    environment: {
+      ...stage.environment,
+      RAFT_LAB_TESTS: "whole",
+      ...(isShort && { RAFT_LAB_LONG_TESTS: "all" }),
+    },
+  };
 }
 
 /**
@@ -276,7 +284,7 @@ function withBundles(name, files) {
 function shortTests(stage) {
   return {
     ...stage,
-    parameters: [...stage.parameters, "--test-timeout=300000"],
+    parameters: [...stage.parameters, shortTimeout],
     environment: { ...stage.environment, RAFT_LAB_LONG_TESTS: "none" },
   };
 }

@@ -1,7 +1,7 @@
 import { test, type TestContext } from "node:test";
 import { isQuick } from "./case-count.ts";
 
-/** Two stages share the same test files: one gets `none` of the long ones, the other `only` them. */
+/** Two stages share the same test files: one gets `none` of the long ones, the other `only` them. A release runs `all`. */
 const share = process.env["RAFT_LAB_LONG_TESTS"];
 
 /**

@@ -143,7 +143,6 @@ test("npm run check:all runs every file of unit tests, once", () => {
 
 test("a release runs the stages of npm test, those of test:all, and eleven more in place of their parts", () => {
   const added = [
-    "series",
     "seeds:1000",
     "environments:20",
     "package",
@@ -156,7 +155,8 @@ test("a release runs the stages of npm test, those of test:all, and eleven more 
     "soak",
     "without-features",
   ];
-  const parts = ["seeds", "seeds:more", "regexes", "environments"];
+  const long = ["unit:pure:long", "unit:runtime:long", "unit:editor:long", "commands:long"];
+  const parts = [...long, "seeds", "seeds:more", "regexes", "environments"];
   const earlier = new Set([...namesOf("test"), ...namesOf("all")]);
   assert.deepEqual(
     namesOf("release"),
@@ -174,15 +174,25 @@ test("a series that other runs cut short runs whole in a release", () => {
     ["test/features/teaching/window/interrupted-lab.test.ts", "all"],
   ] as const) {
     assert.deepEqual(modesOf(file, set), ["fewer"], file);
-    assert(modesOf(file, "release").includes("whole"), file);
+    assert.deepEqual(modesOf(file, "release"), ["whole"], file);
   }
 });
 
-test("a release runs every repetition that a slow stage of test:all leaves out", () => {
+test("a release leaves out no repetition and no long test", () => {
   const cutShort = chooseStages("release").filter(
-    ({ needs, environment }) => needs !== undefined && environment?.["RAFT_LAB_TESTS"] !== "whole",
+    ({ environment = {} }) =>
+      environment["RAFT_LAB_TESTS"] !== "whole" ||
+      (environment["RAFT_LAB_LONG_TESTS"] ?? "all") !== "all",
   );
   assert.deepEqual(cutShort, []);
+});
+
+test("a release runs each test file of the other suites once, apart from the oldest VS Code", () => {
+  const inRelease = filesIn(
+    chooseStages("release").filter(({ name }) => !name.endsWith(":oldest")),
+  );
+  const others = new Set(filesIn([...chooseStages("test"), ...chooseStages("all")]));
+  assert.deepEqual(inRelease.filter((file) => others.has(file)).toSorted(), [...others].toSorted());
 });
 
 test("a stage that is named runs with the stages that it needs, and with no other", () => {

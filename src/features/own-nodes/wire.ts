@@ -141,8 +141,8 @@ export interface ClientApiDiscovery {
   readonly isPending: boolean;
   /** Undefined while there is nothing to tell. */
   readonly summary: ClientApiSummary | undefined;
-  /** Whether a call that we have only guessed may be why this node dies now. */
-  mayHaveKilled(node: number): boolean;
+  /** Whether a call that we have only guessed may be why this node dies or prints an error now. */
+  mayHaveHarmed(node: number): boolean;
   /** Call it once, when the nodes start. Never rejects. */
   run(view: DiscoveryClusterView, signal: AbortSignal): Promise<void>;
 }

@@ -13,10 +13,14 @@ export interface ObservedProcessDeath extends ProcessDeath {
 
 const namesError = /error|exception|panic|fatal/i;
 const maxQuoteLength = 160;
-const trialExcuse = `Raft Lab had sent it trial calls to learn how a client writes and reads, and one of these guesses may have killed it. To avoid them, describe the calls under "client" in ${setupName}`;
 
 const raceExcuse =
   "It had led, and was no longer the leader when it asked. A leader can be replaced at any moment, so catch this error";
+
+/** Names our own calls as a possible cause. The last sentence has no full stop. */
+export function trialExcuse(effect: string): string {
+  return `Raft Lab had sent it trial calls to learn how a client writes and reads, and one of these guesses may have ${effect}. To avoid them, describe the calls under "client" in ${setupName}`;
+}
 
 /** The finding about a node whose process has failed. `node` counts from 0, and `at` is its crash. */
 export function processDeathFinding(
@@ -34,7 +38,7 @@ export function processDeathFinding(
   const name = /^\d/.test(id) ? `node ${id}` : id;
   // Only timing decides this, and raftos's own example does not guard against it.
   const isRace = hasLed && error?.startsWith("raftos.exceptions.NotALeaderException") === true;
-  const excuse = isAfterTrial ? trialExcuse : isRace ? raceExcuse : "";
+  const excuse = isAfterTrial ? trialExcuse("killed it") : isRace ? raceExcuse : "";
   const finding: Finding = {
     ...citeRule("processes", "node-keeps-running"),
     certainty: excuse === "" ? "proved" : "likely",

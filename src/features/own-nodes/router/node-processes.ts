@@ -4,7 +4,7 @@ import type { OwnNodesWarning } from "../own-nodes-run.ts";
 import type { NodeProcess, ProcessEnd, ProcessListener } from "../processes/index.ts";
 import { messageBytesLimit, StartFailure, type LibraryError, type Wire } from "../wire.ts";
 import type { ObservationBacklog } from "./backlog.ts";
-import type { ObservedProcessDeath } from "./death-finding.ts";
+import { trialExcuse, type ObservedProcessDeath } from "./death-finding.ts";
 import { formatMegabytes } from "./limits.ts";
 import { TracebackDetector } from "./tracebacks.ts";
 import type { WarningReporter } from "./warnings.ts";
@@ -122,8 +122,9 @@ export class NodeProcesses {
       tooLong: () => this.#reportTooLong(node),
     };
     const { named } = launcher;
-    const tracebacks = new TracebackDetector((lines) =>
-      this.#reportTraceback(node, lines.map(named)),
+    const tracebacks = new TracebackDetector(
+      (lines, isAfterTrial) => this.#reportTraceback(node, lines.map(named), isAfterTrial),
+      () => this.#isAfterTrial(node),
     );
     this.#tracebacks.set(node, tracebacks);
     const running = launcher.start(node, {
@@ -181,7 +182,7 @@ export class NodeProcesses {
     // A follower may die of its first message, before it has sent one.
     const hadStarted = hasBegun() && (this.#senders.has(node) || !death?.isLikeFailedStart);
     const hasDied = death !== undefined && hadStarted;
-    const isAfterTrial = wire.client?.learning?.mayHaveKilled(node) ?? false;
+    const isAfterTrial = this.#isAfterTrial(node);
     this.#down(node, null, hasDied ? { ...death, lastLines, isAfterTrial } : undefined);
     const text = `${name} ${kind === "failed" ? "could not start" : "has ended by itself"}. ${sentence}`;
     const warning = { kind: "exited", node: id, text, lastLines } as const;
@@ -203,10 +204,15 @@ export class NodeProcesses {
     for (const warning of this.#unreported.splice(0)) this.#options.warnings.report(warning);
   }
 
-  #reportTraceback(node: number, lines: readonly string[]): void {
+  #isAfterTrial(node: number): boolean {
+    return this.#options.wire.client?.learning?.mayHaveHarmed(node) ?? false;
+  }
+
+  #reportTraceback(node: number, lines: readonly string[], isAfterTrial: boolean): void {
     const { id = null, name = "" } = this.#options.members[node] ?? {};
-    const text = `${name} has printed an error with a stack trace, and its process kept running. If the error has ended a thread, the node may no longer do its work.`;
-    this.#options.warnings.reportOnce("", { kind: "traceback", node: id, text }, lines);
+    const excuse = isAfterTrial ? ` ${trialExcuse("caused the error")}.` : "";
+    const text = `${name} has printed an error with a stack trace, and its process kept running. If the error has ended a thread, the node may no longer do its work.${excuse}`;
+    this.#options.warnings.reportOnce(excuse, { kind: "traceback", node: id, text }, lines);
   }
 
   #reportTooLong(node: number): void {

@@ -10,16 +10,21 @@ const livesOnMillis = 2000;
 
 const maxLines = 12;
 
-/** Watches what one process prints for the first error that it survives. */
+type TracebackListener = (lines: readonly string[], isAfterTrial: boolean) => void;
+
+/** Watches what one process prints for the first error that it survives. One that we may have caused hides no other. */
 export class TracebackDetector {
-  readonly #report: (lines: readonly string[]) => void;
+  readonly #report: TracebackListener;
+  readonly #mayBeOurFault: () => boolean;
+  #isAfterTrial = false;
   #lines: string[] = [];
   /** Python names the error below its frames, and the other languages above them. */
   #state: "waiting" | "python" | "other" | "complete" = "waiting";
   #timer: NodeJS.Timeout | undefined;
 
-  constructor(report: (lines: readonly string[]) => void) {
+  constructor(report: TracebackListener, mayBeOurFault: () => boolean) {
     this.#report = report;
+    this.#mayBeOurFault = mayBeOurFault;
   }
 
   add(line: string): void {
@@ -28,6 +33,7 @@ export class TracebackDetector {
       if (!beginning.test(line)) return;
       this.#state = line.includes("Traceback") ? "python" : "other";
       this.#lines = [line];
+      this.#isAfterTrial = this.#mayBeOurFault();
       if (this.#state === "other" && ofNetwork.test(line)) return this.forget();
       this.#timer = setTimeout(() => this.flush(), livesOnMillis);
       return;
@@ -46,8 +52,8 @@ export class TracebackDetector {
     clearTimeout(this.#timer);
     const lines = this.#lines.splice(0);
     if (lines.length === 0) return;
-    this.#state = "complete";
-    this.#report(lines);
+    this.#state = this.#isAfterTrial ? "waiting" : "complete";
+    this.#report(lines, this.#isAfterTrial);
   }
 
   forget(): void {

@@ -56,10 +56,10 @@ export class ClientCallDiscovery implements ClientApiDiscovery {
   }
 
   /**
-   * We suspect our own calls if a node has received a guessed call, and dies during the trials or just after it
+   * We suspect our own calls if a node has received a guessed call, and fails during the trials or just after it
    * left such a call unanswered. Its death is then only a hint.
    */
-  mayHaveKilled(node: number): boolean {
+  mayHaveHarmed(node: number): boolean {
     const unansweredAt = this.#tried.get(node);
     if (unansweredAt === undefined) return false;
     return this.isPending || performance.now() - unansweredAt < dyingMillis;

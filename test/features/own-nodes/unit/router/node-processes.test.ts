@@ -2,7 +2,7 @@ import assert from "node:assert/strict";
 import { mkdtemp, readFile, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { test } from "node:test";
+import { test, type TestContext } from "node:test";
 import { setImmediate as nextTurn } from "node:timers/promises";
 import { detailsOf, raftosViolationNotice } from "../../../../../src/rules/index.ts";
 import { StartFailure } from "../../../../../src/features/own-nodes/index.ts";
@@ -134,7 +134,8 @@ test("a node that dies breaks a rule, but none that ends cleanly or cannot start
   assert.deepEqual([check, node, isHint], ["node-keeps-running", 1, false]);
 });
 
-test("a death after a trial call is a hint, and that of a node without one stays an error", async (context) => {
+/** Node a has got a trial call, and never replies. */
+async function nodesInTrial(context: TestContext) {
   const asked: number[] = [];
   const learning = new ClientCallDiscovery(
     {
@@ -159,6 +160,39 @@ test("a death after a trial call is a hint, and that of a node without one stays
   });
   await elect(nodes);
   await until("a trial call", () => asked.at(0), 5);
+  return { nodes, learning };
+}
+
+test("a stack trace after a trial call names that cause, and hides no later one", async (context) => {
+  const { nodes, learning } = await nodesInTrial(context);
+  const fail = (node: string, error: string) => {
+    nodes.processesOf(node)[0]?.print("Traceback (most recent call last):");
+    nodes.processesOf(node)[0]?.print(error);
+  };
+  context.mock.timers.enable({ apis: ["setTimeout"] });
+  fail("a", "JSONDecodeError: Expecting value");
+  fail("b", "KeyError: 'term'");
+  learning.isPending = false;
+  context.mock.timers.tick(2000);
+  context.mock.timers.reset();
+  fail("a", "IndexError: list index out of range");
+  const { warnings } = await nodes.stop();
+  assert.deepEqual(
+    warnings.map(({ node, text, lastLines }) => [
+      node,
+      lastLines.at(-1),
+      /trial calls .* may have caused the error/.test(text),
+    ]),
+    [
+      ["a", "JSONDecodeError: Expecting value", true],
+      ["b", "KeyError: 'term'", false],
+      ["a", "IndexError: list index out of range", false],
+    ],
+  );
+});
+
+test("a death after a trial call is a hint, and that of a node without one stays an error", async (context) => {
+  const { nodes } = await nodesInTrial(context);
   for (const node of ["a", "b"]) nodes.processesOf(node)[0]?.die();
   await nodes.settled();
   await nodes.stop();

@@ -313,6 +313,10 @@ export class Workbench {
     return await this.#frameWith("main .place", "practice");
   }
 
+  async marks(): Promise<Frame> {
+    return await this.#frameWith(".row.submission", "marks");
+  }
+
   /** Waits for the page with the result of Check My Lab. */
   async labResult(): Promise<Frame> {
     return await this.#frameWith("main header .lab", "answer");

@@ -120,7 +120,7 @@ export class MarksPanel {
     return { root: this.#marks.folder.fsPath, uploads: this.#submission(folder)?.uploads ?? [] };
   }
 
-  /** Opens a file beside the marks, because the teacher goes through these row by row. */
+  /** Opens a file below the marks, because the teacher goes through these row by row. */
   async #openFile(folder: string, file: string, line: number | null): Promise<void> {
     const stored = this.#stored(folder);
     // The run in a report is opened by opening the report as a run.
@@ -136,11 +136,20 @@ export class MarksPanel {
     if (uri === undefined) return;
     const at = (line ?? 1) - 1;
     const options: TextDocumentShowOptions = {
-      viewColumn: ViewColumn.Beside,
+      viewColumn: await this.#groupBelow(),
       preview: true,
       ...(line !== null && { selection: new Range(at, 0, at, 0) }),
     };
     await commands.executeCommand("vscode.open", uri, options);
+  }
+
+  /** The table and the lines of a log are both wide, so a split into columns would cut off the evidence. */
+  async #groupBelow(): Promise<ViewColumn> {
+    const activeColumn = () => window.tabGroups.activeTabGroup.viewColumn;
+    await commands.executeCommand("workbench.action.focusBelowGroup");
+    if (activeColumn() === this.#panel.viewColumn)
+      await commands.executeCommand("workbench.action.newGroupBelow");
+    return activeColumn();
   }
 
   /**

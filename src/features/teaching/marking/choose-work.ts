@@ -22,6 +22,8 @@ export interface ChosenWork {
 export interface Owner {
   /** True if a course site or the teacher says that the submission is one student's. */
   readonly isNamed: boolean;
+  /** True if the submission may hold the whole class. A report then says nothing about the works beside it. */
+  readonly isOnlyPack?: boolean;
   readonly reports: readonly FilledInReport[];
 }
 
@@ -55,7 +57,9 @@ function doubtAboutChoice(best: Work, works: readonly Work[], owner: Owner): str
   const isBesideReport = (work: Work) =>
     reports.some(
       (report) =>
-        isBelow(work.folder, report.folder) || (work.report === null && isSameRun(work, report)),
+        (isBelow(work.folder, report.folder) &&
+          (work.report !== null || owner.isOnlyPack !== true)) ||
+        (work.report === null && isSameRun(work, report)),
     );
   const hasOneReport =
     first !== undefined &&

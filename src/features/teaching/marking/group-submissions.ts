@@ -31,6 +31,8 @@ export interface SubmissionInput {
   readonly uploads: readonly Upload[];
   /** True if a course site or the teacher says that all of it is one student's. */
   readonly isNamed?: boolean;
+  /** True for the only folder or zip of a class. It may hold the whole class. */
+  readonly isOnlyPack?: boolean;
 }
 
 export interface GroupedSubmissions {
@@ -68,11 +70,14 @@ export function groupSubmissions(
     listed,
     sites,
   );
+  const packs = uploads.filter(([first]) => first?.at === "");
   return {
     inputs: uploads.map((each) => {
       const folder = each[0]?.name ?? "";
       const name = owners.get(folder) ?? people.get(folder) ?? folder;
-      return { name, folder, uploads: each, isNamed: sites.has(folder) || listed.has(folder) };
+      const isNamed = sites.has(folder) || listed.has(folder);
+      const isOnlyPack = packs.length === 1 && packs[0] === each && each.length === 1;
+      return { name, folder, uploads: each, isNamed, isOnlyPack };
     }),
     strays: all.flatMap((parts) => (isOfPerson(parts) ? [] : parts.map(({ name }) => name))),
   };

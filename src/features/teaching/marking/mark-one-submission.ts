@@ -20,6 +20,7 @@ import {
 } from "./marked-submission.ts";
 import { withSubmission, type SubmissionListing } from "./reading/listing.ts";
 import {
+  folderOf,
   isBelow,
   problemText,
   SubmissionReadBudget,
@@ -34,9 +35,11 @@ import {
 import { unpackPastes } from "./reading/unpack-pastes.ts";
 import { isPracticeOnly, type Task } from "./task.ts";
 import {
+  doubtAboutOwner,
   findLonePastes,
   findUnopened,
   findUnreadWork,
+  isOfAnswers,
   markedByHand,
   withPasteRemarks,
   withUnreadRemark,
@@ -96,7 +99,11 @@ function markWithout(
     const found = await findMarks(listing, config);
     // This comes after the works, because it reads the reports again, and that counts for the limits.
     const { reports, remarks } = await readFilledInReports(listing.files);
-    const owner = { isNamed: input.isNamed === true, reports };
+    const owner = {
+      isNamed: input.isNamed === true,
+      isOnlyPack: input.isOnlyPack === true,
+      reports,
+    };
     const { row, unread, doubt } = await rowFor(input, listing, found, owner, config.task);
     const marked = doubt === undefined ? row : markedByHand(row, doubt);
     const pasted = marked.byHand ? await markPastes(input, listing, config) : undefined;
@@ -129,24 +136,21 @@ async function markPastes(
   try {
     const others = listing.files.filter((file) => !pastes.includes(file));
     const files = [...others, ...(await unpackPastes(pastes))];
-    return { paths, asFiles: await provenRow(input, { ...listing, files }, config) };
+    const unpacked = { ...listing, files };
+    const found = await findMarks(unpacked, config);
+    return { paths, asFiles: (await rowFor(input, unpacked, found, oneStudent, config.task)).row };
   } catch (error) {
     if (!(error instanceof UnreadableSubmission)) throw error;
     return { paths, asFiles: failedMarkingResult(input, config.task, error.message).submission };
   }
 }
 
-/** The points that the files prove, whatever else might change them. */
-async function provenRow(
-  input: SubmissionInput,
-  listing: SubmissionListing,
-  config: MarkingConfig,
-): Promise<MarkedSubmission> {
-  const found = await findMarks(listing, config);
-  return (await rowFor(input, listing, found, { isNamed: true, reports: [] }, config.task)).row;
-}
+const oneStudent: Owner = { isNamed: true, reports: [] };
 
-/** Marks an HTML report that need not be on disk. The result is empty if the report cannot be marked. */
+/**
+ * The points that an HTML report proves; it need not be on disk. A damaged part could only add to them. The result is
+ * empty if the report cannot be marked, or if a person must decide whether its points count.
+ */
 export async function markReport(
   html: Uint8Array,
   task: Task,
@@ -156,7 +160,9 @@ export async function markReport(
   const listing = { files: [file], problems: [], skipped: [], budget: new SubmissionReadBudget() };
   try {
     const input = { name: path, folder: path, uploads: [] };
-    return (await provenRow(input, listing, { task, forms: [] })).requirements;
+    const found = await findMarks(listing, { task, forms: [] });
+    if (found.works.some(({ doubt }) => doubt !== undefined)) return [];
+    return (await rowFor(input, listing, found, oneStudent, task)).row.requirements;
   } catch (error) {
     if (error instanceof UnreadableSubmission) return [];
     throw error;
@@ -223,6 +229,18 @@ async function rowFor(
       ({ id }) => `/${path}`.endsWith(id.slice(".".length)) && isCustomPuzzle(id),
     );
   const unread = findUnreadWork(listing, read).filter((path) => !isOfPractice(path));
+  const otherAnswers = hasAnswers
+    ? listing.files.flatMap((file) => (isOfAnswers(file) && file.path !== answers ? file.path : []))
+    : [];
+  const marked = chosen?.best ?? {
+    folder: folderOf({ path: answers }),
+    hasNodeFiles: false,
+    report: null,
+  };
+  const ofOwner =
+    chosen !== undefined || hasAnswers
+      ? doubtAboutOwner(input, marked, [...unread, ...otherAnswers])
+      : undefined;
   if (isPracticeOnly(task) && practice !== undefined) {
     const why =
       practice.file === "read"
@@ -230,7 +248,7 @@ async function rowFor(
         : practice.file === "none"
           ? explainUnmarkable(listing, problems, unread, "answers")
           : { problem: practice.requirement.reason, byHand: true, remarks: problems };
-    return { row: withPractice(rowOf(input, task, why), practice, task), unread, doubt: undefined };
+    return { row: withPractice(rowOf(input, task, why), practice, task), unread, doubt: ofOwner };
   }
   const onlyPractice = ofPractice.length > 0 &&
     unread.length === 0 && {
@@ -251,11 +269,8 @@ async function rowFor(
     ...findUnopened(listing),
   ];
   const lost = practice?.file === "unreadable" ? [...damaged, "the practice"] : damaged;
-  return {
-    row,
-    unread,
-    doubt: chosen && (chosen.doubt ?? doubtAboutUnread(row, chosen, found, unread, lost)),
-  };
+  const ofWork = chosen && (chosen.doubt ?? doubtAboutUnread(row, chosen, found, unread, lost));
+  return { row, unread, doubt: row.byHand ? undefined : (ofWork ?? ofOwner) };
 }
 
 /**

@@ -6,12 +6,18 @@ import { linesFileName } from "../../../sources/node-files/node/index.ts";
 import { isAnswersFile } from "../answers/index.ts";
 import { isDocument, isReportBackup } from "./file-types.ts";
 import { isTaskFile } from "./is-task-file.ts";
-import { isOfEarlierAttempt } from "./group-submissions.ts";
+import { isOfEarlierAttempt, type SubmissionInput } from "./group-submissions.ts";
 import { lostPointsReasons, type MarkedSubmission } from "./marked-submission.ts";
 import type { SubmissionListing } from "./reading/listing.ts";
 import { isDiscardedFile } from "./reading/node-folders.ts";
-import { submissionFileName, type SubmissionFile } from "./reading/submission-file.ts";
+import {
+  folderOf,
+  isBelow,
+  submissionFileName,
+  type SubmissionFile,
+} from "./reading/submission-file.ts";
 import { formatTruncatedList } from "./reading/unmarkable-reason.ts";
+import type { Work } from "./work.ts";
 
 /** The paths of all files with content that were not read whole. Any of them may hold work that a person can mark. */
 export function findUnreadWork(
@@ -31,6 +37,25 @@ export function findUnreadWork(
   return [...paths, ...findUnopened(listing)];
 }
 
+/**
+ * Where nobody is named, a work speaks only for the folders above and below it. The only folder of a class may hold the
+ * whole class. There, only loose node files speak for their folder. `unmarked` are the paths of all other files.
+ */
+export function doubtAboutOwner(
+  { isNamed, isOnlyPack }: SubmissionInput,
+  { folder, hasNodeFiles, report }: Pick<Work, "folder" | "hasNodeFiles" | "report">,
+  unmarked: readonly string[],
+): string | undefined {
+  const isOwn = (path: string) =>
+    isOnlyPack === true
+      ? hasNodeFiles && report === null && isBelow(path, folder)
+      : isBelow(path, folder) || isBelow(folder, folderOf({ path }));
+  const ofOthers = unmarked.filter((path) => !isOwn(path));
+  return isNamed === true || ofOthers.length === 0
+    ? undefined
+    : `${formatTruncatedList(ofOthers)} may be the work of other students. If so, mark the folder that contains them. The rest`;
+}
+
 /** The archives and folders that nobody has looked into. */
 export function findUnopened({ unopened = [] }: SubmissionListing): readonly string[] {
   return unopened.map((path) => path || "the whole zip");
@@ -47,12 +72,12 @@ function isOurOwn(file: SubmissionFile): boolean {
     isMembersFile(name) ||
     fileKindOfName(name) === "wire" ||
     /_\d{1,5}\.(?:wal|snapshot|\w{1,20}\.differs)\b/.test(name);
-  const isOfTask =
-    isTaskFile(name) ||
-    name.toLowerCase() === linesFileName ||
-    isAnswersFile(name) ||
-    file.contentKind === "answers";
+  const isOfTask = isTaskFile(name) || name.toLowerCase() === linesFileName || isOfAnswers(file);
   return isAside || isOfCluster || isOfTask || isReportBackup(name);
+}
+
+export function isOfAnswers(file: SubmissionFile): boolean {
+  return isAnswersFile(submissionFileName(file)) || file.contentKind === "answers";
 }
 
 /** The copies of terminals that stand for the node files. The teacher learns what their lines would earn as files. */

@@ -282,6 +282,7 @@ test("of several files the best counts, and they do not add up", async (t) => {
     ...practiceTask(),
     [`Anna/${file}`]: answersFileText("Anna", { ours: [], results: "" }),
     "Anna/raft-practice (1).json": "",
+    [`Ben/${file}`]: answersFileText("Ben", {}),
     "Anna/lab-report.html": await reportWith({ [file]: answersFileText("Anna", { own: [] }) }),
   });
   assert.match(

@@ -7,6 +7,8 @@ import {
   isCheckBehind,
 } from "../../../../../src/features/teaching/checklist/index.ts";
 import { ListState } from "../../../../../src/features/teaching/pages/checklist/list-state.ts";
+import { markSubmission } from "../../../../../src/features/teaching/marking/node/index.ts";
+import { writeReport } from "../../../../../src/features/teaching/report/node/index.ts";
 import { findScoreRegression } from "../../../../../src/features/teaching/report/score-regression.ts";
 import { currentClusterStatus } from "../../../../../src/features/teaching/vscode/checklist/cluster-status.ts";
 import { ReportedRun } from "../report/reported-run.ts";
@@ -267,6 +269,16 @@ longTest("a new report is worse in each step that has lost its tick", async () =
     "Lose and regain the majority",
     "Let a crashed node catch up",
   ]);
+});
+
+test("the report of a lesson, which is marked by hand, shows no points", async () => {
+  const { paths } = await labStudent();
+  const source = join(import.meta.dirname, "../../../../fixtures/runs/version-2.rafttrace");
+  await writeReport({ source, folder: null, out: paths.report, replaces: true });
+  const { report, task } = await checkLabProgress(paths);
+  assert.match((await markSubmission(paths.report, task)).problem ?? "", /rest on a lesson/);
+  assert.equal(report?.points, 0);
+  assert.deepEqual(await reportScorer()(await readFile(paths.report, "utf8")), []);
 });
 
 test("until the files are checked, the list speaks only of the live cluster, and asks for no second crash", async () => {

@@ -307,9 +307,10 @@ test("beside node files that lack evidence, a written text or a damaged report w
 
 test("of several works, the best counts only if they are one student's, and it has all that the others have", async (context) => {
   const [old, final] = [prefixed("old/", labOf(8, 2001)), prefixed("final/", shared)];
-  const rowFor = async (folder: string, files: Contents) =>
-    (await markClass(await folderWith(context, prefixed(folder, files)), defaultTask))
-      .submissions[0];
+  const rowFor = async (folder: string, files: Contents) => {
+    const all = { ...prefixed(folder, files), ...prefixed("z/", fullMarks) };
+    return (await markClass(await folderWith(context, all), defaultTask)).submissions[0];
+  };
   const moodle = "A_1_assignsubmission_file/";
   assert.equal((await rowFor(moodle, { ...old, ...final }))?.points, 10);
   const report = { "lab-report.html": await reportBy("A", labOf(6, 2002)) };

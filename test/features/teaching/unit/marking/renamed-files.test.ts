@@ -143,7 +143,29 @@ test("the teacher is sent to written answers, and to a document that may show wh
     problem,
     "To be marked by hand: Raft Lab cannot read a.pdf. The rest earns 4 of 10 points.",
   );
-  assert.deepEqual((await markedOne(t, { ...fullMarks, "a.pdf": "%PDF" })).remarks, [
-    "Raft Lab cannot read a.pdf.",
-  ]);
+});
+
+test("a document beside full marks is only named, unless it may be another student's", async (t) => {
+  const oak = prefixed("oak/", { ...fullMarks, "a.pdf": "%PDF" });
+  const elm = prefixed("elm/", { ...prefixed("logs/", fullMarks), "a.pdf": "%PDF" });
+  const both = await marked(t, { ...oak, ...elm });
+  assert.deepEqual(rowsOf(both), ["elm: 10", "oak: 10"]);
+  assert.deepEqual(both.submissions[1]?.remarks.at(-1), "Raft Lab cannot read a.pdf.");
+  assert.equal(
+    (await marked(t, elm)).submissions[0]?.problem,
+    "To be marked by hand: a.pdf may be the work of other students. If so, mark the folder that contains them. The rest earns 10 of 10 points.",
+  );
+});
+
+test("the practice of a class that lies one folder down is marked by hand", async (t) => {
+  const answersOf = (name: string) => ({
+    [`all/${name}.json`]: JSON.stringify({ version: 1, name, puzzles: {}, questions: {} }),
+  });
+  const task = {
+    ...defaultTask,
+    requirements: [{ id: "practice", points: 1 }],
+    practice: { puzzles: [], questions: [{ kind: "election", count: 1 }] },
+  } as const;
+  const folder = await folderWith(t, { ...answersOf("oak"), ...answersOf("elm") });
+  assert.deepEqual(rowsOf(await markClass(folder, task)), ["all: by hand"]);
 });

@@ -1,4 +1,5 @@
 import assert from "node:assert/strict";
+import { extname } from "node:path";
 import { gzipSync } from "node:zlib";
 import { defaultTask } from "../../../../../src/features/teaching/marking/index.ts";
 import { markClass } from "../../../../../src/features/teaching/marking/node/index.ts";
@@ -80,11 +81,27 @@ function cutWithinLine(content: Buffer, random: RandomGenerator): Buffer {
   return content.subarray(0, end);
 }
 
-const layouts: Readonly<Record<string, (student: string, at: number) => string>> = {
-  folders: (student) => `${student}/`,
-  Moodle: (student, at) => `${student}_10${at}_assignsubmission_file/`,
-  "one folder down": (student) => `submissions/${student}/`,
+type Layout = (student: string, files: Contents, at: number) => Contents;
+
+const layouts: Readonly<Record<string, Layout>> = {
+  folders: (student, files) => prefixed(`${student}/`, files),
+  Moodle: (student, files, at) => prefixed(`${student}_10${at}_assignsubmission_file/`, files),
+  "one folder down": (student, files) => prefixed(`submissions/${student}/`, files),
+  "one folder down, beside another folder": (student, files) => ({
+    ...prefixed(`submissions/${student}/`, files),
+    "late/notes.txt": "None so far.",
+  }),
+  "one folder down, as single files"(student, files) {
+    const [only, ...others] = Object.entries(files);
+    return only === undefined || others.length > 0
+      ? { [`submissions/${student}.zip`]: zipWith(files) }
+      : { [`submissions/${student}${extname(only[0])}`]: only[1] };
+  },
 };
+
+function allConverted(files: Contents): Contents {
+  return { "work.pdf": `%PDF ${zipWith(files).toString("hex")}` };
+}
 
 longTest(
   "each row has the true points or is by hand, and no student vanishes in silence",
@@ -94,18 +111,20 @@ longTest(
       const random = new RandomGenerator(seed);
       const pick = <Value>(all: Readonly<Record<string, Value>>) =>
         random.pick(Object.entries(all)) ?? assert.fail();
-      const [layout, folderOf] = pick(layouts);
+      const [layout, arrange] = pick(layouts);
+      const hasOneReadable = random.happens(0.2);
       const students = [];
       for (const [at, name] of ["oak", "elm", "ash"].entries()) {
         const { points, lab } = random.pick(labs) ?? assert.fail();
         const [form, make] = pick(forms);
         const made = Array.from({ length: random.below(3) }, () => pick(changes));
+        if (hasOneReadable && at > 0) made.push(["convert", allConverted]);
         const files = made.reduce(
           (each, [, change]) => change(each, random),
           await make(lab, 2001 + at),
         );
         const steps = made.map(([step]) => step);
-        students.push({ name, points, form, steps, files: prefixed(folderOf(name, at), files) });
+        students.push({ name, points, form, steps, files: arrange(name, files, at) });
       }
       const all = Object.fromEntries(students.flatMap(({ files }) => Object.entries(files)));
       const { submissions } = await markClass(await folderWith(t, all), defaultTask);
@@ -113,13 +132,8 @@ longTest(
         const about = `seed ${seed}, ${layout}: ${name} with ${form}, ${steps.join(", ")}`;
         const row = submissions.find(({ folder }) => folder.startsWith(name));
         if (row === undefined) {
-          const [shared] = submissions;
-          const reasons = shared?.requirements.map(({ place }) => place?.file) ?? [];
-          const isNamed = [...reasons, ...(shared?.remarks ?? [])].join().includes(`${name}/`);
-          assert(
-            shared?.byHand === true || isNamed || / more\./.test(shared?.remarks.join() ?? ""),
-            about,
-          );
+          const shared = submissions.find(({ folder }) => folder === "submissions");
+          assert(shared?.byHand === true, about);
           continue;
         }
         assert(row.byHand || row.points === points, `${about}: ${row.points} of ${points}`);

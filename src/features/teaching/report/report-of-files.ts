@@ -151,16 +151,18 @@ export function hasContradictions(lab: LabFolder): boolean {
   return [...lab.allProblems().values()].flat().some(isContradiction);
 }
 
+/** The note about logs that may be of two runs counts, too: it forbids an all-clear. */
 function isContradiction(problem: Problem): boolean {
-  return isErrorOrWarning(problem) && !isBlankLastLine(problem);
+  return problem.isUndecided ?? (isErrorOrWarning(problem) && !isBlankLastLine(problem));
 }
 
 function problemsBlocks(lab: LabFolder): readonly Block[] {
-  const all = findRootCauses(lab).filter(isContradiction);
+  const notes = [...lab.allProblems().values()].flat().filter((each) => !isErrorOrWarning(each));
+  const all = [...findRootCauses(lab), ...notes].filter(isContradiction);
   if (all.length === 0) return [paragraph("Raft Lab found no contradictions between the files.")];
   const rows = all.slice(0, maxProblems).map((problem) => {
     const { file, range } = problem.at;
-    const severity = problem.severity === "error" ? "error" : "warning";
+    const severity = isErrorOrWarning(problem) ? problem.severity : "note";
     return [severity, `${file}:${range.start.line + 1}`, formatProblemMessage(problem)];
   });
   const columns = [

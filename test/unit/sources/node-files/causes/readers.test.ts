@@ -114,3 +114,17 @@ test("nor does a blank last line in a log of raftos change the marks or the repo
   };
   assert.deepEqual(outcomeWith("\n"), outcomeWith(""));
 });
+
+test("the report gives no all-clear for logs that differ and may be of two runs", () => {
+  const printed = (second: string) =>
+    ["node1", "node2"].map((node) => `$ cat ${node}.log\n${log(`1:1 1:${second}`)}`).join("");
+  const textOf = (second: string) =>
+    JSON.stringify(
+      reportOfFiles(lab({ "terminal.log": `${printed("2")}$ make again\n${printed(second)}` }), {
+        draw,
+      }),
+    );
+  assert.match(textOf("2"), /found no contradictions/);
+  assert.doesNotMatch(textOf("9"), /found no contradictions/);
+  assert.match(textOf("9"), /"note","terminal.log:\d+","Entry 2 differs/);
+});

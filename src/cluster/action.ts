@@ -77,4 +77,4 @@ export const memberLimit = 9;
 export const speedRange = { slowest: 0.01, fastest: 100 };
 
 /** The longest time by which a user can delay a message. */
-export const longestDelay: Millis = 60 * 60 * 1000;
+export const maxLinkDelayMillis: Millis = 60 * 60 * 1000;

@@ -13,7 +13,7 @@ export interface ClientSession {
 }
 
 /** The response that a client gets, or the reason why the node has not answered. */
-export type ClientAnswer =
+export type ClientActionOutcome =
   | Answer
   | { readonly kind: "refused"; readonly reason: Refusal }
   /** The node stopped before it answered. The command may still be committed later, or never. */
@@ -73,7 +73,7 @@ export type NextStep =
  * Decides what the client does after a response. `isInDoubt` is true if a node has received the command
  * earlier, and nobody knows whether it was applied.
  */
-export function afterAnswer(response: ClientAnswer, isInDoubt: boolean): NextStep {
+export function nextStepAfter(response: ClientActionOutcome, isInDoubt: boolean): NextStep {
   switch (response.kind) {
     case "committed":
     case "confirmed":

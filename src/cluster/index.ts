@@ -1,4 +1,4 @@
-export { longestDelay, memberLimit, speedRange, type Action } from "./action.ts";
+export { maxLinkDelayMillis, memberLimit, speedRange, type Action } from "./action.ts";
 export type { Cluster, Listener, Member, Unsubscribe } from "./cluster.ts";
 export {
   commandLimit,
@@ -17,9 +17,9 @@ export { membersOfState, readingMembers } from "./members-of-state.ts";
 export { Sessions, sessionMillis, type Session } from "./sessions.ts";
 export { StateMachine, valuesIn } from "./state-machine.ts";
 export {
-  afterAnswer,
+  nextStepAfter,
   ClientSessions,
-  type ClientAnswer,
+  type ClientActionOutcome,
   type ClientSession,
   type NextStep,
 } from "./client-sessions.ts";

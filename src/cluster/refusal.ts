@@ -1,6 +1,6 @@
 import { unreachable, type Millis, type NodeId, type RaftState } from "../raft/index.ts";
 import type { ActionId, ClusterHappening, MessageId, Refusal } from "../trace/index.ts";
-import { longestDelay, memberLimit, speedRange, type Action } from "./action.ts";
+import { maxLinkDelayMillis, memberLimit, speedRange, type Action } from "./action.ts";
 import { commandLimit, isCommand } from "./command.ts";
 
 /** The present state of a cluster, which decides whether an action is possible. */
@@ -204,8 +204,8 @@ function linkFaultRefusal(
 
 /** The comparison is written so that NaN is refused, too. */
 function delayRefusal(min: Millis, max: Millis): Refusal | null {
-  const isDelay = min >= 0 && min <= max && max <= longestDelay;
-  return isDelay ? null : { kind: "badDelay", longest: longestDelay };
+  const isDelay = min >= 0 && min <= max && max <= maxLinkDelayMillis;
+  return isDelay ? null : { kind: "badDelay", longest: maxLinkDelayMillis };
 }
 
 function flightRefusal(message: MessageId, situation: Situation): Refusal | null {

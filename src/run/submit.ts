@@ -1,8 +1,8 @@
 import { sleep } from "../platform/index.ts";
 import {
-  afterAnswer,
+  nextStepAfter,
   type Action,
-  type ClientAnswer,
+  type ClientActionOutcome,
   type ClientSession,
   type ClientSessions,
 } from "../cluster/index.ts";
@@ -190,10 +190,13 @@ class Client {
     }
   }
 
-  async #handleResponse(response: ClientAnswer, node: NodeId): Promise<SubmitResult | undefined> {
+  async #handleResponse(
+    response: ClientActionOutcome,
+    node: NodeId,
+  ): Promise<SubmitResult | undefined> {
     if (response.kind === "committed") return { ...response, node };
     if (response.kind === "confirmed") return { kind: "confirmed", node };
-    const next = afterAnswer(response, this.#indeterminateResult !== undefined);
+    const next = nextStepAfter(response, this.#indeterminateResult !== undefined);
     if (next.kind === "anew") this.#session = this.#target.sessions.beginAnew(next.opened);
     if (response.kind === "superseded") {
       this.#replaced = { kind: "replaced", node };
@@ -308,7 +311,7 @@ async function withChildSignal<T>(
 
 /** The outcome if no node has taken the command and no other node is tried. */
 function rejectionResult(
-  response: Exclude<ClientAnswer, { kind: "committed" | "confirmed" }>,
+  response: Exclude<ClientActionOutcome, { kind: "committed" | "confirmed" }>,
 ): SubmitResult {
   if (response.kind === "refused" || response.kind === "busy") return response;
   return { kind: "noLeader" };

@@ -1,4 +1,8 @@
-import { afterAnswer, ClientSessions, type ClientAnswer } from "../../src/cluster/index.ts";
+import {
+  nextStepAfter,
+  ClientSessions,
+  type ClientActionOutcome,
+} from "../../src/cluster/index.ts";
 import { nanoid } from "nanoid";
 import { connectClient, type Client, type ClientResponse } from "./connect-client.ts";
 
@@ -37,14 +41,14 @@ export class ClusterClient {
    * Resolves when the command is committed, or when it is useless to ask again. Rejects when `signal`
    * aborts; the command may still be committed after that.
    */
-  async submit(command: string, signal: AbortSignal): Promise<ClientAnswer> {
+  async submit(command: string, signal: AbortSignal): Promise<ClientActionOutcome> {
     let session = this.#sessions.begin();
     let isInDoubt = false;
     try {
       for (;;) {
         signal.throwIfAborted();
         const { answer } = await this.#ask((client, id) => client.request(id, command, session));
-        const next = afterAnswer(answer, isInDoubt);
+        const next = nextStepAfter(answer, isInDoubt);
         if (next.kind === "end") return answer;
         if (next.kind === "anew") session = this.#sessions.beginAnew(next.opened);
         isInDoubt ||= answer.kind === "unanswered" || answer.kind === "superseded";

@@ -189,9 +189,9 @@ export function isMajority(
   nodes: readonly string[],
 ): boolean {
   const { voters, outgoing } = configuration ?? noMembers;
-  const isMost = (all: readonly string[]) =>
+  const isMajority = (all: readonly string[]) =>
     all.filter((id) => nodes.includes(id)).length * 2 > all.length;
-  return isMost(voters) && (outgoing.length === 0 || isMost(outgoing));
+  return isMajority(voters) && (outgoing.length === 0 || isMajority(outgoing));
 }
 
 export function canTalk({ cuts }: TrueMoment, one: string, other: string): boolean {

@@ -1,8 +1,8 @@
 import {
-  afterAnswer,
+  nextStepAfter,
   ClientSessions,
   type Action,
-  type ClientAnswer,
+  type ClientActionOutcome,
   type ClientSession,
 } from "../../src/cluster/index.ts";
 import type { Millis, NodeId } from "../../src/raft/index.ts";
@@ -89,13 +89,13 @@ export class RetryingClients {
     return id;
   }
 
-  #answered(id: ActionId, answer: ClientAnswer, now: Millis): void {
+  #answered(id: ActionId, answer: ClientActionOutcome, now: Millis): void {
     const submission = this.#open.get(id);
     if (submission === undefined) return;
     this.#open.delete(id);
     const { session, isInDoubt } = submission;
     if (answer.kind === "committed") this.#committed.push(submission);
-    const next = afterAnswer(answer, isInDoubt);
+    const next = nextStepAfter(answer, isInDoubt);
     if (next.kind === "end") return this.#sessions.end(session);
     this.#again.push({
       ...submission,

@@ -1,4 +1,4 @@
-import { longestDelay } from "../../cluster/index.ts";
+import { maxLinkDelayMillis } from "../../cluster/index.ts";
 import { paperTiming } from "../../raft/index.ts";
 import { refusalText } from "../../views/wording/sentences/index.ts";
 import type { Host } from "../host/host.ts";
@@ -79,7 +79,7 @@ async function askLinkFault(
     placeholder: "200-800",
     value: "",
     validate: (text) => {
-      const reason = { kind: "badDelay", longest: longestDelay } as const;
+      const reason = { kind: "badDelay", longest: maxLinkDelayMillis } as const;
       return validate(
         text,
         parseDelayRange(text) !== undefined,
@@ -113,7 +113,7 @@ export function parseDelayRange(text: string): LinkFaultOptions["delay"] | undef
   const [, min, max = min] = /^\s*(\d{1,7})(?:\s*[-–]\s*(\d{1,7}))?\s*$/.exec(text) ?? [];
   if (min === undefined || max === undefined) return undefined;
   const delay = { min: Number(min), max: Number(max) };
-  return delay.min <= delay.max && delay.max <= longestDelay ? delay : undefined;
+  return delay.min <= delay.max && delay.max <= maxLinkDelayMillis ? delay : undefined;
 }
 
 /** Reads a number in per cent, and returns the share of messages that are lost, from 0 to 1. */

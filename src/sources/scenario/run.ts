@@ -1,4 +1,8 @@
-import { ClientSessions, type ClientAnswer, type ClientSession } from "../../cluster/index.ts";
+import {
+  ClientSessions,
+  type ClientActionOutcome,
+  type ClientSession,
+} from "../../cluster/index.ts";
 import { unreachable, type Millis, type NodeId } from "../../raft/index.ts";
 import type { Finding } from "../../rules/index.ts";
 import { playManualStep } from "./play-manual-step.ts";
@@ -357,10 +361,10 @@ interface Attempt {
   readonly session: ClientSession;
   readonly since: Millis;
   /** Null before it was first submitted. */
-  readonly fate: (() => ClientAnswer | undefined) | null;
+  readonly fate: (() => ClientActionOutcome | undefined) | null;
 }
 
-function refusalText(fate: Extract<ClientAnswer, { kind: "refused" }>): string {
+function refusalText(fate: Extract<ClientActionOutcome, { kind: "refused" }>): string {
   const { reason } = fate;
   const node: NodeId = "node" in reason ? `: ${reason.node}` : "";
   return `is refused, ${reason.kind}${node}`;

@@ -2,7 +2,7 @@ import { Checker, checks, type Check } from "../../rules/checks/index.ts";
 import {
   startEntry,
   type Action,
-  type ClientAnswer,
+  type ClientActionOutcome,
   type ClientSession,
 } from "../../cluster/index.ts";
 import {
@@ -190,7 +190,7 @@ export class ScenarioCluster {
   }
 
   /** Carries out an action at once. Returns its result, if it is known by then. */
-  act(action: Action): ClientAnswer | undefined {
+  act(action: Action): ClientActionOutcome | undefined {
     const id = this.#nextAction();
     this.#simulator.act(id, action);
     this.run(0);
@@ -202,7 +202,7 @@ export class ScenarioCluster {
     node: NodeId,
     command: string,
     session: ClientSession | null,
-  ): () => ClientAnswer | undefined {
+  ): () => ClientActionOutcome | undefined {
     const id = this.#nextAction();
     this.facts.submitted(id, command);
     const submission = { kind: "submit", node, command } as const;
@@ -220,7 +220,7 @@ export class ScenarioCluster {
   /** The newest read at a node, and its result if it is known. */
   readAt(
     node: NodeId,
-  ): { readonly name: string; readonly fate: ClientAnswer | undefined } | undefined {
+  ): { readonly name: string; readonly fate: ClientActionOutcome | undefined } | undefined {
     const read = this.#reads.get(node);
     return read && { name: read.name, fate: this.facts.fateOf(read.id) };
   }

@@ -1,4 +1,4 @@
-import type { ClientAnswer } from "../../cluster/index.ts";
+import type { ClientActionOutcome } from "../../cluster/index.ts";
 import { slice, type Entry, type LogIndex, type NodeId, type RaftState } from "../../raft/index.ts";
 import type { ActionId, Answer, TraceEvent } from "../../trace/index.ts";
 
@@ -10,7 +10,7 @@ export class ScenarioFacts {
   readonly #appliedSets = new Map<NodeId, Set<string>>();
   readonly #commitIndexes = new Map<NodeId, LogIndex>();
   readonly #committed = new Set<string>();
-  readonly #fates = new Map<ActionId, ClientAnswer>();
+  readonly #fates = new Map<ActionId, ClientActionOutcome>();
   readonly #commands = new Map<ActionId, string>();
   readonly #acknowledged = new Set<string>();
   /** Nodes that stopped themselves, and why. */
@@ -42,7 +42,7 @@ export class ScenarioFacts {
     return this.#committed.has(command);
   }
 
-  fateOf(action: ActionId): ClientAnswer | undefined {
+  fateOf(action: ActionId): ClientActionOutcome | undefined {
     return this.#fates.get(action);
   }
 

@@ -1,12 +1,12 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import {
-  afterAnswer,
+  nextStepAfter,
   ClientSessions,
   sessionMillis,
   Sessions,
   StateMachine,
-  type ClientAnswer,
+  type ClientActionOutcome,
 } from "../../../src/cluster/index.ts";
 
 /** Sessions that live for a hundred milliseconds; commands are written `client.sequence@time`. */
@@ -98,8 +98,8 @@ test("a program has as many sessions as commands at a time, and counts on in eac
 });
 
 test("a client asks again unless it knows, or can never know, what became of its command", () => {
-  const steps = (answer: ClientAnswer) =>
-    [false, true].map((isInDoubt) => afterAnswer(answer, isInDoubt).kind);
+  const steps = (answer: ClientActionOutcome) =>
+    [false, true].map((isInDoubt) => nextStepAfter(answer, isInDoubt).kind);
   assert.deepEqual(steps({ kind: "committed", index: 1, term: 1 }), ["end", "end"]);
   for (const answer of [
     { kind: "superseded", index: 1 },
@@ -107,7 +107,7 @@ test("a client asks again unless it knows, or can never know, what became of its
     { kind: "busy" },
     { kind: "unanswered" },
     { kind: "refused", reason: { kind: "noLeader" } },
-  ] satisfies ClientAnswer[]) {
+  ] satisfies ClientActionOutcome[]) {
     assert.deepEqual(steps(answer), ["again", "again"]);
   }
   assert.deepEqual(steps({ kind: "sessionExpired", time: 5 }), ["anew", "end"]);

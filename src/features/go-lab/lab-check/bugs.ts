@@ -66,8 +66,8 @@ function blockingRankOf(
     const count = countFailedRuns(
       failures.filter(({ test, way, isRefused }) => test === name && way !== "harsh" && isRefused),
     );
-    const isMost = count > 0 && count >= minBlockingShare * (runs.own + runs.race + runs.real);
-    return isMost ? [{ name, count, part: labPartOfTest(name) }] : [];
+    const isMajority = count > 0 && count >= minBlockingShare * (runs.own + runs.race + runs.real);
+    return isMajority ? [{ name, count, part: labPartOfTest(name) }] : [];
   });
   const blocked = failing.find(
     ({ name, part }) =>

@@ -33,7 +33,7 @@ const cuts = {
     `At a restart, ${displayNameOfNodeId(node)} has forgotten its state. Raft guarantees nothing after that, so later messages were not checked.`,
 };
 
-const guessedAnswer = (name: string) =>
+const guessedResponse = (name: string) =>
   `${name} has no field that says yes or no. It is shown as a yes, but no rule blames a node for it. Name the field, or say "answer": true, ${correct}.`;
 
 /** The facts lack something, and the rules check the rest. */
@@ -100,8 +100,8 @@ const leftOut = {
       `Majorities were not checked while no node had sent anything to ${displayNameOfNodeId(node)}, because the program might have counted fewer nodes than were started.`,
     mayBe: ["votes", "successes"],
   },
-  guessedVote: { sentence: guessedAnswer, mayBe: [], assumptions: ["voteGranted"] },
-  guessedSuccess: { sentence: guessedAnswer, mayBe: [], assumptions: ["success"] },
+  guessedVote: { sentence: guessedResponse, mayBe: [], assumptions: ["voteGranted"] },
+  guessedSuccess: { sentence: guessedResponse, mayBe: [], assumptions: ["success"] },
   noLastEntry: {
     sentence: (name: string) =>
       `${name} names no last entry, so votes were compared only with the entries that the candidate received. If it names one, say where ${correct}.`,

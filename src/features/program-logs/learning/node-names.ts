@@ -39,8 +39,8 @@ function* namesAt(
     all.length > 1 ? word : [],
   );
   const named = shared.flatMap((family) => names.flatMap((name) => family.get(name) ?? []));
-  const isMost = linesOf(new Set(named)) * 2 > linesOf(groups);
-  return names.length >= 3 && names.length <= 12 && isMost ? names : [];
+  const isMajority = linesOf(new Set(named)) * 2 > linesOf(groups);
+  return names.length >= 3 && names.length <= 12 && isMajority ? names : [];
 }
 
 function linesOf(groups: Iterable<LineGroup>): number {

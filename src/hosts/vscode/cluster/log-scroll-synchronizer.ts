@@ -22,7 +22,7 @@ const lastColumn = 1_000_000_000;
 const minShareAfterScrolling = 2 / 3;
 
 /** The first line in sight, and the number of lines in sight. */
-interface Place {
+interface ScrollPosition {
   readonly top: number;
   readonly lines: number;
 }
@@ -37,7 +37,7 @@ export class LogScrollSynchronizer implements Disposable {
   readonly #stack: Stack;
   readonly #lab: Pick<Lab, "latestStarted" | "onDidChange">;
   readonly #disposables: readonly Disposable[];
-  readonly #places = new WeakMap<TextEditor, Place>();
+  readonly #positions = new WeakMap<TextEditor, ScrollPosition>();
   /** The editors that move without the user, each with its latest move. VS Code does not report who has scrolled. */
   readonly #moving = new WeakMap<TextEditor, symbol>();
   /** The logs that have just left their ends, while it is not known yet whether the user has done that. */
@@ -85,8 +85,8 @@ export class LogScrollSynchronizer implements Disposable {
 
   /** A log gets a new editor when it is reloaded or comes to the front. VS Code then restores its old position. */
   #adoptEditors(): void {
-    for (const editor of this.#stack.logEditors.filter((each) => !this.#places.has(each))) {
-      this.#places.set(editor, placeOf(editor));
+    for (const editor of this.#stack.logEditors.filter((each) => !this.#positions.has(each))) {
+      this.#positions.set(editor, placeOf(editor));
       if (this.#isFollowing) void tabsSettled().then(() => this.#follow());
       else void this.#ignoreScrolling(editor);
     }
@@ -122,8 +122,8 @@ export class LogScrollSynchronizer implements Disposable {
 
   #onScroll(editor: TextEditor): void {
     const { top, lines } = placeOf(editor);
-    const before = this.#places.get(editor) ?? { top, lines };
-    this.#places.set(editor, { top, lines });
+    const before = this.#positions.get(editor) ?? { top, lines };
+    this.#positions.set(editor, { top, lines });
     const editors = this.#stack.logEditors;
     if (this.#moving.has(editor) || !editors.includes(editor)) return;
     if (top === before.top) {
@@ -183,7 +183,7 @@ export class LogScrollSynchronizer implements Disposable {
   }
 }
 
-function placeOf(editor: TextEditor): Place {
+function placeOf(editor: TextEditor): ScrollPosition {
   return { top: topOf(editor), lines: bottomOf(editor) - topOf(editor) + 1 };
 }
 

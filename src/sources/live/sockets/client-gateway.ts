@@ -1,4 +1,4 @@
-import { reformat, type Action, type ClientAnswer } from "../../../cluster/index.ts";
+import { reformat, type Action, type ClientActionOutcome } from "../../../cluster/index.ts";
 import type { NodeId } from "../../../raft/index.ts";
 import type { ActionId, TraceEvent } from "../../../trace/index.ts";
 import type { Connection } from "./connection.ts";
@@ -52,7 +52,7 @@ export class ClientGateway {
     }
   }
 
-  #respond(action: ActionId, answer: ClientAnswer): void {
+  #respond(action: ActionId, answer: ClientActionOutcome): void {
     const open = this.#pendingRequests.get(action);
     if (open === undefined) return;
     this.#pendingRequests.delete(action);

@@ -1,5 +1,5 @@
 import * as v from "valibot";
-import type { ClientAnswer, ClientSession } from "../../../cluster/index.ts";
+import type { ClientActionOutcome, ClientSession } from "../../../cluster/index.ts";
 import type { Message, NodeId } from "../../../raft/index.ts";
 import {
   messageIdSchema,
@@ -53,7 +53,7 @@ export interface ReadFrame {
 export interface ResponseFrame {
   readonly kind: "answer";
   readonly id: ActionId;
-  readonly answer: ClientAnswer;
+  readonly answer: ClientActionOutcome;
   /** The port of the leader, if the response names a leader and its port is known. */
   readonly leaderPort?: number;
 }

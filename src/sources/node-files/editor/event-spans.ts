@@ -46,7 +46,7 @@ function findEvent(
   if (statement.said.kind === "testBegins") return undefined;
   const kind = eventOf(statement, text);
   if (kind === undefined) return findEventByWords(text, sentence, false);
-  const at = placeOf(kind, text, sentence);
+  const at = locationOf(kind, text, sentence);
   return at && { kind, ...at };
 }
 
@@ -96,7 +96,11 @@ const words = {
 const anyRole = /\b(?:leader|primary|master|follower|won|wins|elected)\b/i;
 
 /** The words of the event; else a role; else the message of a record, or the last words of the line. */
-function placeOf(kind: ReadEventKind, text: string, sentence: ColumnSpan): ColumnSpan | undefined {
+function locationOf(
+  kind: ReadEventKind,
+  text: string,
+  sentence: ColumnSpan,
+): ColumnSpan | undefined {
   const find = (pattern: RegExp, { start, end }: ColumnSpan) => {
     const match = pattern.exec(text.slice(start, end));
     return match && { start: start + match.index, end: start + match.index + match[0].length };

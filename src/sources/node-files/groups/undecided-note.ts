@@ -18,15 +18,15 @@ export function undecidedNoteOf(
   together: readonly Problem[],
   isReported: (location: TextLocation) => boolean,
 ): Problem | undefined {
-  const places = new Map(
+  const locations = new Map(
     groups.flatMap((group, number) => group.map((log) => [log.file, { log, group, number }])),
   );
   const conflicts = together.flatMap((problem) => {
-    const own = places.get(problem.at.file);
+    const own = locations.get(problem.at.file);
     if (own === undefined || problem.severity === "information" || isReported(problem.at))
       return [];
     return problem.because.flatMap((related) => {
-      const other = places.get(related.file);
+      const other = locations.get(related.file);
       if (other === undefined || other.group === own.group || isReported(related)) return [];
       const isLost = other.number < own.number && wasOnAllNodes(problem, other.group);
       return isAllowedDivergence(problem) && !isLost ? [] : { problem, related, own, other };

@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { connectClient } from "../../../support/connect-client.ts";
-import type { ClientAnswer } from "../../../../src/cluster/index.ts";
+import type { ClientActionOutcome } from "../../../../src/cluster/index.ts";
 import { encodeFrame } from "../../../../src/sources/live/sockets/frames.ts";
 import { openSocket, serve, token, until } from "./socket-cases.ts";
 
@@ -10,7 +10,7 @@ test("a client gets the response to each of its requests, in whichever order", a
   const { server } = await serve(t, 0, (connection, frame) => {
     if (frame.kind !== "request") return;
     const index = Number(frame.command);
-    const answer: ClientAnswer = { kind: "committed", index, term: 1 };
+    const answer: ClientActionOutcome = { kind: "committed", index, term: 1 };
     answers.unshift(() => connection.send({ kind: "answer", id: frame.id, answer }));
     if (answers.length === 3) for (const each of answers) each();
   });

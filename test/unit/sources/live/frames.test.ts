@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import * as fc from "fast-check";
-import { commandLimit, type ClientAnswer } from "../../../../src/cluster/index.ts";
+import { commandLimit, type ClientActionOutcome } from "../../../../src/cluster/index.ts";
 import { usualLimits, type Entry, type Message } from "../../../../src/raft/index.ts";
 import {
   decodeFrame,
@@ -51,7 +51,7 @@ const messages: readonly Message[] = [
   { kind: "ReadIndexReply", from: "n1", to: "n2", term: 4, id: "r", index: 7 },
 ];
 
-const answers: readonly ClientAnswer[] = [
+const answers: readonly ClientActionOutcome[] = [
   { kind: "committed", index: 8, term: 3 },
   { kind: "superseded", index: 8 },
   { kind: "notLeader", leaderId: null },

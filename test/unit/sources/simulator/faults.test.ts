@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { longestDelay, type Action } from "../../../../src/cluster/index.ts";
+import { maxLinkDelayMillis, type Action } from "../../../../src/cluster/index.ts";
 import { lastIndex, paperTiming } from "../../../../src/raft/index.ts";
 import {
   fairWeather,
@@ -266,7 +266,10 @@ test("what cannot be done to a cluster is refused with the reason", () => {
     [{ kind: "dropMessage", message: landed }, "notInFlight"],
     [{ kind: "duplicateMessage", message: 1e9 }, "notInFlight"],
     [{ kind: "holdMessage", message: landed, millis: 1 }, "notInFlight"],
-    [{ kind: "holdMessage", message: run.message().id, millis: longestDelay + 1 }, "badDelay"],
+    [
+      { kind: "holdMessage", message: run.message().id, millis: maxLinkDelayMillis + 1 },
+      "badDelay",
+    ],
     [{ kind: "timeOut", node: "n7" }, "unknownNode"],
     [{ kind: "timeOut", node: leader }, "isLeader"],
   ];

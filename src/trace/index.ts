@@ -36,6 +36,8 @@ export { inputOf, proposalOf } from "./input-of.ts";
 export { endOfString, readJson } from "./json.ts";
 export {
   cutLinksAmong,
+  partitionSides,
+  type DirectedLink,
   findLinkFault,
   healthyLinks,
   isPartitioned,

@@ -15,11 +15,45 @@ export function linkName(from: NodeId, to: NodeId): string {
   return `${from} → ${to}`;
 }
 
-/** The links between these nodes over which nothing arrives, in the order of the nodes. */
+/** One direction of a link. */
+export interface DirectedLink {
+  readonly from: NodeId;
+  readonly to: NodeId;
+}
+
+/**
+ * The groups of nodes that reach each other, directly or through others, without these links. Empty if there is only
+ * one. Each is in the order of the nodes.
+ */
+export function partitionSides(
+  nodes: readonly NodeId[],
+  without: readonly DirectedLink[],
+): readonly (readonly NodeId[])[] {
+  if (without.length === 0) return [];
+  const dead = new Set(without.map(({ from, to }) => linkName(from, to)));
+  const left = new Set(nodes);
+  const sides: (readonly NodeId[])[] = [];
+  for (const first of nodes) {
+    if (!left.delete(first)) continue;
+    const side = new Set([first]);
+    // The set grows during the loop, until no new node is reached.
+    for (const here of side) {
+      for (const there of left) {
+        if (dead.has(linkName(here, there)) && dead.has(linkName(there, here))) continue;
+        left.delete(there);
+        side.add(there);
+      }
+    }
+    sides.push(nodes.filter((node) => side.has(node)));
+  }
+  return sides.length < 2 ? [] : sides;
+}
+
+/** The cut links between these nodes, in the order of the nodes. */
 export function cutLinksAmong(
   nodes: readonly { readonly id: NodeId }[],
   { cutLinks }: Pick<NetworkLinks, "cutLinks">,
-): readonly { readonly from: NodeId; readonly to: NodeId }[] {
+): readonly DirectedLink[] {
   if (cutLinks.size === 0) return [];
   const ids = nodes.map(({ id }) => id);
   return ids.flatMap((from) =>

@@ -2,7 +2,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { Page } from "playwright-core";
-import { partitionSides } from "../../src/views/panel/cluster/partition.ts";
 import { runsFewerCases } from "../support/case-count.ts";
 import { measureBands } from "./band-measures.ts";
 import { faultsOnPage } from "./page-faults.ts";
@@ -39,7 +38,7 @@ for (const [at, [width, height]] of sizes.entries()) {
         const now = await measureBands(page);
         assert.deepEqual(now.bands, first.bands, user.story);
         const { picture } = user;
-        const groups = partitionSides(picture).map((side) => side.nodes);
+        const groups = picture.facts.sides.map((side) => side.nodes);
         const ids = picture.members.map(({ id }) => id);
         const groupOf = (id = "") => groups.findIndex((group) => group.includes(id));
         const borders = ids.filter((id, place) => groupOf(id) !== groupOf(ids.at(place - 1)));

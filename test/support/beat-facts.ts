@@ -1,7 +1,6 @@
 import { Run, type RunSource } from "../../src/run/index.ts";
 import { formatSceneNode } from "../../src/views/panel/beats/scene-labels.ts";
 import { remainingTimer } from "../../src/views/panel/cluster/node-status.ts";
-import { partitionSides } from "../../src/views/panel/cluster/partition.ts";
 import type { PanelPicture } from "../../src/views/panel/index.ts";
 import { messagePosition } from "../../src/views/panel/ring/message-position.ts";
 import { PanelSession, sessionOptionsOf } from "../../src/views/presenter/index.ts";
@@ -29,7 +28,7 @@ function factsOf(picture: PanelPicture) {
   const { parts, values, logs, clients, messages, marks, invited } = scene;
   const each = (text: (node: PanelPicture["nodes"][number]) => string | number, between = " ") =>
     nodes.map(text).join(between);
-  const [side] = partitionSides(picture);
+  const [side] = picture.facts.sides;
   const seen = messages.flatMap((message) => {
     const position = messagePosition(message, clock.time, message.text === "" ? 4 : Infinity);
     const { from, to, text } = message;

@@ -1,14 +1,7 @@
-import type { NodeId } from "../../raft/index.ts";
-import { findLinkFault, linkName } from "../../trace/index.ts";
+import { findLinkFault, linkName, type DirectedLink } from "../../trace/index.ts";
 import type { Host } from "../host/host.ts";
 import type { PickItem } from "../host/prompts.ts";
 import type { RunningCluster } from "../lab/running-cluster.ts";
-
-/** The link from one node to another, in this direction only. */
-export interface DirectedLink {
-  readonly from: NodeId;
-  readonly to: NodeId;
-}
 
 /** Both directions of a link, or only the given one if `isOneWay` is true. */
 export function linkDirections({

@@ -1,6 +1,6 @@
 import { isolationOf } from "../../cluster/index.ts";
 import type { NodeId } from "../../raft/index.ts";
-import { cutLinksAmong, linkName } from "../../trace/index.ts";
+import { cutLinksAmong, linkName, type DirectedLink } from "../../trace/index.ts";
 import type { NetworkStanding, Refused } from "../host/command-results.ts";
 import type { Host } from "../host/host.ts";
 import type { RunningCluster } from "../lab/running-cluster.ts";
@@ -11,7 +11,7 @@ import {
   linkFaultArgument,
   partitionSideArgument,
 } from "./fault-arguments.ts";
-import { linkDirections, pickLink, pickLinkDirection, type DirectedLink } from "./link-choice.ts";
+import { linkDirections, pickLink, pickLinkDirection } from "./link-choice.ts";
 import { acceptAnyNode, pickNodes, resolveNodeId } from "./node-choice.ts";
 import { resolveOrPickNode } from "./node-commands.ts";
 import { performAll, type ClusterControlAction } from "./perform-action.ts";

@@ -18,7 +18,7 @@ import {
   hasEntry,
   isObserved,
   leaderIn,
-  linkName,
+  type ClusterView,
   type EntryId,
   type Moment,
   type NodeView,
@@ -30,7 +30,7 @@ import {
   type EntryFate,
   type FateEvidence,
 } from "./entry-fate.ts";
-import { hasVoters } from "./reachability.ts";
+import { canDeliver, hasVoters } from "./reachability.ts";
 import { currentLeaderIn } from "./stale-leader.ts";
 
 /** Whether the entry at an index is committed at a moment, and which nodes have it. */
@@ -82,7 +82,7 @@ export type ReplicaState =
 
 /** Why the log of a node is too short. */
 export interface WhyLogIsShort {
-  /** The link from the leader is cut, so no message can bring the entry. */
+  /** The link from the leader is cut or loses every message, so no message can bring the entry. */
   readonly isCut: boolean;
   /** A message under way brings the entry. */
   readonly isComing: boolean;
@@ -222,15 +222,10 @@ export function maxCommitIndex({ view }: Moment): LogIndex {
 /**
  * Finds the valid entry at an index: the committed one; or else the leader's; or else the one in the most
  * up-to-date log that is long enough (§5.4.1).
- *
- * If any log has entries of a newer term than the leader's, there has been a newer leader. Then the old
- * leader's log has no priority.
  */
 export function authoritativeEntryLookup(moment: Moment): (index: LogIndex) => Entry | undefined {
   const nodes = [...moment.view.nodes.values()].toSorted(newerLogFirst);
-  const apparentLeader = leaderIn(moment.view);
-  const isDeposed = nodes.some(({ log }) => lastTerm(log) > (apparentLeader?.currentTerm ?? 0));
-  const leader = isDeposed ? undefined : apparentLeader;
+  const leader = authoritativeLeaderIn(moment.view);
   const knowing = nodes.toSorted((one, other) => other.commitIndex - one.commitIndex);
   return (index) => {
     // The node that knows of the newest commit may have removed old entries, which others still have.
@@ -241,6 +236,13 @@ export function authoritativeEntryLookup(moment: Moment): (index: LogIndex) => E
     const holder = nodes.find(({ log }) => lastIndex(log) >= index);
     return holder === undefined ? undefined : entryAt(holder.log, index);
   };
+}
+
+/** The leader, unless a log has entries of a newer term. Then there has been a newer leader, and its log has no priority. */
+export function authoritativeLeaderIn(view: ClusterView): NodeView | undefined {
+  const leader = leaderIn(view);
+  const isNewer = ({ log }: NodeView) => lastTerm(log) > (leader?.currentTerm ?? 0);
+  return [...view.nodes.values()].some(isNewer) ? undefined : leader;
 }
 
 /**
@@ -255,21 +257,24 @@ export function entryHeldBy(
   return index <= log.start ? authoritativeEntry : entryAt(log, index);
 }
 
-function newerLogFirst({ log: one }: NodeView, { log: other }: NodeView): number {
+export function newerLogFirst({ log: one }: NodeView, { log: other }: NodeView): number {
   return lastTerm(other) - lastTerm(one) || lastIndex(other) - lastIndex(one);
 }
 
 /**
- * The configuration that counts: the leader's, or else that of the running node with the most up-to-date
- * log (§5.4.1). If no running node knows any members, as a new node does not, all nodes are voters.
+ * The configuration that counts: that of a leader that is not stale, or else that of the running node with the most
+ * up-to-date log (§5.4.1). If no running node knows any members, as a new node does not, all `members` are voters.
  */
-export function effectiveConfiguration({ view }: Moment): Configuration {
-  const leader = leaderIn(view);
+export function effectiveConfiguration(
+  { view }: Pick<Moment, "view">,
+  members: readonly NodeId[] = [...view.nodes.keys()],
+): Configuration {
+  const leader = currentLeaderIn(view);
   const knowing = [...view.nodes.values()]
     .filter(({ life, configuration }) => life.kind === "running" && hasVoters({ configuration }))
     .toSorted(newerLogFirst);
   const authority = knowing.find(({ id }) => id === leader?.id) ?? knowing[0];
-  return authority?.configuration ?? simpleConfiguration([...view.nodes.keys()]);
+  return authority?.configuration ?? simpleConfiguration(members);
 }
 
 function replicaStatusAt(
@@ -306,7 +311,7 @@ function whyLogIsShort(node: NodeId, { index, term }: EntryId, moment: Moment): 
   const role = leader === undefined ? undefined : moment.states.get(leader.id)?.role;
   const next = role?.kind === "leader" ? progressOf(role, node)?.nextIndex : undefined;
   const nextIndex = next !== undefined && next <= index ? next : null;
-  if (leader !== undefined && moment.view.cutLinks.has(linkName(leader.id, node))) {
+  if (leader !== undefined && !canDeliver(moment.view, leader.id, node)) {
     return { isCut: true, isComing: false, nextIndex };
   }
   for (const { message, arrival } of moment.inFlight.values()) {
@@ -343,7 +348,7 @@ function verdictOn({ index, entry, copies, fate, moment, commit }: VerdictInput)
   const leader = leaderIn(moment.view);
   if (leader === undefined) return { kind: "noLeader" };
   if (!hasEntry(leader.log, entryId)) {
-    const isStale = nodes.some(({ log }) => lastTerm(log) > leader.currentTerm);
+    const isStale = authoritativeLeaderIn(moment.view) === undefined;
     return isStale ? { kind: "noLeader" } : { kind: "leaderLacks", leader: leader.id };
   }
 

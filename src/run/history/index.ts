@@ -1,5 +1,6 @@
 export { countAssignmentsUpTo } from "./assignment-history.ts";
 export { ballotsOf, type Ballot } from "./ballots.ts";
+export { clusterFacts, type ClusterFacts, type PartitionSide } from "./cluster-facts.ts";
 export type { Prediction } from "./prediction.ts";
 export { ConditionMatcher, holdsAlready, newestTerm, type WaitCondition } from "./condition.ts";
 export { candidatesLeft, electionObstacle } from "./episodes/elections.ts";

@@ -3,6 +3,7 @@ import {
   findLinkFault,
   linkName,
   type ClusterView,
+  type DirectedLink,
   type Moment,
   type NodeView,
 } from "../../trace/index.ts";
@@ -13,6 +14,17 @@ import {
 export function canDeliver(view: ClusterView, from: NodeId, to: NodeId): boolean {
   if (view.cutLinks.size === 0 && view.disturbances.length === 0) return true;
   return !view.cutLinks.has(linkName(from, to)) && (findLinkFault(view, from, to)?.loss ?? 0) < 1;
+}
+
+/** The links between these nodes over which nothing arrives, in the order of the nodes. */
+export function deadLinksAmong(
+  nodes: readonly NodeId[],
+  view: ClusterView,
+): readonly DirectedLink[] {
+  if (view.cutLinks.size === 0 && view.disturbances.every(({ loss }) => loss < 1)) return [];
+  return nodes.flatMap((from) =>
+    nodes.filter((to) => to !== from && !canDeliver(view, from, to)).map((to) => ({ from, to })),
+  );
 }
 
 /** Whether the network carries messages between two nodes in both directions. */

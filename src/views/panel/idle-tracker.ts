@@ -1,4 +1,3 @@
-import { shownLeaderIn } from "./cluster/voting.ts";
 import type { FlightPicture, PanelPicture, PictureChange } from "./protocol/protocol.ts";
 
 /** After a new event, the page stays lively for this long at most. */
@@ -27,7 +26,7 @@ export class IdleTracker {
 
   /** Call this after each update. Heartbeats add no line to the events, so they do not count as activity. */
   take(
-    picture: Pick<PanelPicture, "clock" | "events" | "flights" | "nodes"> | null,
+    picture: Pick<PanelPicture, "clock" | "events" | "flights" | "facts"> | null,
     now: number,
   ): void {
     const isLive = picture?.clock.runs === true && picture.clock.position === "live";
@@ -35,7 +34,7 @@ export class IdleTracker {
     this.#events = picture?.events;
     // Without a leader, the user watches the election timers.
     this.#hasNewsInMotion =
-      !isLive || shownLeaderIn(picture) === undefined || picture.flights.some(carriesNews);
+      !isLive || picture.facts.leader === null || picture.flights.some(carriesNews);
   }
 
   /** True if only heartbeats and their replies move, or if nothing new has happened for a while, whatever the user does. */

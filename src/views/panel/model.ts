@@ -192,34 +192,11 @@ export function choiceForSelection(
 
 /** The picture with its changed parts in place of the old ones. */
 export function applyPictureChange(picture: PanelPicture, change: PictureChange): PanelPicture {
-  const { source, members, clock, nodes, cutLinks, disturbances, logTable, timeline } = change;
-  const { events, episodes, entryTally, event, reason, findings, detail, beat, runs } = change;
-  const { bookmarks, rules, forecast, replaced, prints, printMarks, termColours } = change;
+  const { nodes, timeline, events, flights: _, landed: __, ...replaced } = change;
+  const { members } = replaced;
   return {
     ...picture,
-    ...(bookmarks === undefined ? {} : { bookmarks }),
-    ...(rules === undefined ? {} : { rules }),
-    ...(forecast === undefined ? {} : { forecast }),
-    ...(replaced === undefined ? {} : { replaced }),
-    ...(source === undefined ? {} : { source }),
-    ...(clock === undefined ? {} : { clock }),
-    ...(cutLinks === undefined ? {} : { cutLinks }),
-    ...(disturbances === undefined ? {} : { disturbances }),
-    ...(logTable === undefined ? {} : { logTable }),
-    ...(termColours === undefined ? {} : { termColours }),
-    ...(episodes === undefined ? {} : { episodes }),
-    ...(change.unstored && { unstored: change.unstored }),
-    ...(entryTally === undefined ? {} : { entryTally }),
-    ...(change.plan === undefined ? {} : { plan: change.plan }),
-    ...(event === undefined ? {} : { event }),
-    ...(reason === undefined ? {} : { reason }),
-    ...(prints === undefined ? {} : { prints }),
-    ...(printMarks === undefined ? {} : { printMarks }),
-    ...(findings === undefined ? {} : { findings }),
-    ...(detail === undefined ? {} : { detail }),
-    ...(beat === undefined ? {} : { beat }),
-    ...(runs === undefined ? {} : { runs }),
-    ...(members === undefined ? {} : { members }),
+    ...replaced,
     ...(nodes === undefined && members === undefined
       ? {}
       : { nodes: nodesAfter(picture, members ?? picture.members, nodes ?? []) }),

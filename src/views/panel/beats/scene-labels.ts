@@ -1,9 +1,8 @@
 import { unreachable } from "../../../raft/index.ts";
 import { nodeNameLookup, voteTallies } from "../cluster/node-status.ts";
-import { partitionSides } from "../cluster/partition.ts";
 import type { NodePicture, PanelPicture, SceneClient, ScenePicture } from "../protocol/protocol.ts";
 
-type Cluster = Pick<PanelPicture, "members" | "nodes" | "cutLinks">;
+type Cluster = Pick<PanelPicture, "members" | "nodes" | "facts">;
 
 /** The texts of a node in the simple picture. They use no word before the picture draws its part. */
 export interface FormattedSceneNode {
@@ -69,7 +68,7 @@ export function formatClientState({ state }: SceneClient): string {
 /** One line for each node, client and cut. A screen reader gets the lines that have changed since the last beat. */
 export function sceneScreenReaderLines(scene: ScenePicture, cluster: Cluster): readonly string[] {
   const nameOf = nodeNameLookup(cluster);
-  const [side] = partitionSides(cluster);
+  const [side] = cluster.facts.sides;
   return [
     ...cluster.nodes.map((node) => formatSceneNode(node, scene, cluster).spoken),
     ...scene.clients.flatMap((client) =>

@@ -9,7 +9,6 @@ import {
   nodeNameLookup,
   voteTallies,
 } from "./node-status.ts";
-import { partitionSides, tolerableFailures } from "./partition.ts";
 import {
   hidesOwnCluster,
   isLogPlayback,
@@ -19,23 +18,15 @@ import {
   type SourceInfo,
 } from "../protocol/protocol.ts";
 import {
-  canLeaderCommit,
   describeCrashTolerance,
   describeIsolatedLeader,
   describeLinkFaults,
   describeNewerTerms,
   describeUnreachableNodes,
-  reachesOwnMajority,
-  withDeadLinksCut,
+  isDeadLink,
 } from "./network-notes.ts";
 import { joinWithAnd, withFullStop } from "../../wording/index.ts";
-import {
-  configurationOf,
-  isMajorityKnown,
-  membershipStatusIn,
-  shownLeaderIn,
-  talliesOf,
-} from "./voting.ts";
+import { isMajorityKnown, membershipStatusIn, shownLeaderIn, talliesOf } from "./voting.ts";
 
 /** The two lines that describe the cluster. */
 export interface ClusterHeadline {
@@ -100,14 +91,14 @@ export function headlineText({
   ].join(" ");
 }
 
-function clusterHeadline(shown: PanelPicture): ClusterHeadline {
-  const { source, clock, members } = shown;
+function clusterHeadline(picture: PanelPicture): ClusterHeadline {
+  const { source, clock, members, facts } = picture;
   const state = source.hasControl && clock.position === "live" ? source.state : undefined;
   if (state === "ended") {
-    const last = shown.entryTally?.last;
+    const last = picture.entryTally?.last;
     const unstored = last?.claim === "notStored" ? [last.text] : [];
     const name = hidesOwnCluster(source)
-      ? shown.runs.find(({ isShown }) => isShown)?.name
+      ? picture.runs.find(({ isShown }) => isShown)?.name
       : undefined;
     return {
       title: name === undefined ? "The cluster has stopped." : `${name} has ended.`,
@@ -115,18 +106,17 @@ function clusterHeadline(shown: PanelPicture): ClusterHeadline {
     };
   }
   if (members.length === 0) return { title: "No node has started yet.", notes: [] };
-  const picture = withDeadLinksCut(shown);
   const leader = currentLeaderOf(picture);
   // In the past, the event of the moment is one of the sentences.
-  const hasEvent = clock.position === "past" && shown.event !== null && !shown.event.isInternal;
+  const hasEvent = clock.position === "past" && picture.event !== null && !picture.event.isInternal;
   const count = hasEvent ? maxNotes - 1 : maxNotes;
   const waiting = state === undefined ? undefined : waitingText(source);
-  const aboutCluster = clusterNotes(shown)
+  const aboutCluster = clusterNotes(picture)
     .filter(({ claim }) => claim !== "notAcceptedYet" || waiting === undefined)
     .map(({ text }) => text);
-  const notes = [...(shown.plan === null ? [] : [shown.plan]), ...aboutCluster].slice(0, count);
+  const notes = [...(picture.plan === null ? [] : [picture.plan]), ...aboutCluster].slice(0, count);
   if (leader === undefined) return { title: "No leader.", ...(waiting && { waiting }), notes };
-  const isBlocked = isPredictable(picture) && !canLeaderCommit(leader, picture);
+  const isBlocked = isPredictable(picture) && facts.leader?.obstacle !== null;
   const caveat = isBlocked && { caveat: "The leader has no majority." };
   const title = `${nodeNameLookup(picture)(leader.id)} leads`;
   return { title, term: leader.currentTerm, ...caveat, notes };
@@ -139,14 +129,13 @@ function waitingText({ waitingEntries }: SourceInfo): string | undefined {
 }
 
 /** All that the headline could say about the cluster, the most important first. */
-export function clusterNotes(shown: PanelPicture): readonly HeadlineNote[] {
-  const picture = withDeadLinksCut(shown);
+export function clusterNotes(picture: PanelPicture): readonly HeadlineNote[] {
   const leader = currentLeaderOf(picture);
   const nameOf = nodeNameLookup(picture);
   const { news, old } = submittedEntriesNotes(picture, shownLeaderIn(picture));
   const knowsMajority = leader !== undefined && isPredictable(picture);
-  const isolation = knowsMajority ? describeIsolatedLeader(leader, picture) : "";
-  const newerTerms = knowsMajority ? describeNewerTerms(leader, picture) : "";
+  const isolation = knowsMajority ? describeIsolatedLeader(picture) : "";
+  const newerTerms = knowsMajority ? describeNewerTerms(picture) : "";
   const tolerance = knowsMajority && newerTerms === "" ? describeCrashTolerance(picture) : [];
   const stale = picture.nodes
     .filter((node) => isStaleLeader(node, picture))
@@ -161,7 +150,7 @@ export function clusterNotes(shown: PanelPicture): readonly HeadlineNote[] {
     ...(knowsMajority ? noteOf("changingMembers", membersText(leader, picture)) : []),
     ...stale,
     ...describeUnreachableNodes(picture, leader),
-    ...noteOf("linkFaults", describeLinkFaults(shown)),
+    ...noteOf("linkFaults", describeLinkFaults(picture)),
     ...noteOf("down", downText(picture)),
     ...tolerance.filter(({ claim }) => isolation === "" || claim === "noMajority"),
     ...noteOf("learners", learnersText(picture)),
@@ -239,7 +228,7 @@ function downText(picture: PanelPicture): string {
   // A node that will be added is listed before it has started.
   const down = picture.nodes.filter(
     ({ id, life }) =>
-      life !== "running" && membershipStatusIn(configurationOf(picture), id) !== "outside",
+      life !== "running" && membershipStatusIn(picture.facts.configuration, id) !== "outside",
   );
   // If no node is up, the note about the election has said so.
   if (down.length === 0 || down.length === picture.nodes.length) return "";
@@ -250,7 +239,7 @@ function downText(picture: PanelPicture): string {
 
 /** Says which majority counts, until a change of the members is committed (§6). */
 function membersText(leader: NodePicture, picture: PanelPicture): string {
-  const configuration = configurationOf(picture);
+  const { configuration } = picture.facts;
   if (isJoint(configuration))
     return "The membership is changing: majorities of both the old and the new members are needed.";
   if (leader.isChangingMembers !== true) return "";
@@ -264,7 +253,7 @@ function electionNote(picture: PanelPicture): readonly HeadlineNote[] {
   if (running.length === 0) return noteOf("noneRunning", "No node is running.");
   const lacking = isMajorityKnown(picture) ? lackingMajority(picture, running) : null;
   if (lacking !== null) return noteOf("noneElectable", lacking);
-  const connected = running.filter((node) => reachesOwnMajority(node, picture));
+  const connected = running.filter(({ id }) => picture.facts.connected.includes(id));
   const term = Math.max(
     0,
     ...(connected.length > 0 ? connected : running).map(({ currentTerm }) => currentTerm),
@@ -310,14 +299,12 @@ function allVotesText(candidates: readonly NodePicture[], picture: PanelPicture)
 /** Why no node can be elected: too few are up or connected. Null if a node can be elected. */
 function lackingMajority(picture: PanelPicture, running: readonly NodePicture[]): string | null {
   // While the members change, the nodes count different majorities.
-  if (running.some((node) => reachesOwnMajority(node, picture))) return null;
-  const configuration = configurationOf(picture);
+  const { connected, configuration, tolerance } = picture.facts;
+  if (connected.length > 0) return null;
   const tallies = talliesOf(configuration, (id) => running.some((node) => node.id === id));
   const lacking = tallies.find(({ counted, needed }) => counted < needed);
   if (lacking === undefined) {
-    return tolerableFailures(picture, configuration) < 0
-      ? "No node can reach a majority, so none can be elected."
-      : null;
+    return tolerance === null ? "No node can reach a majority, so none can be elected." : null;
   }
   const { counted, of, needed } = lacking;
   if (of === picture.members.length) {
@@ -339,7 +326,7 @@ function votesText(node: NodePicture, picture: PanelPicture): string {
 }
 
 function learnersText(picture: PanelPicture): string {
-  const learners = configurationOf(picture).learners.map(nodeNameLookup(picture));
+  const learners = picture.facts.configuration.learners.map(nodeNameLookup(picture));
   if (learners.length === 0) return "";
   const names = joinWithAnd(learners);
   return learners.length === 1 ? `${names} is a learner.` : `${names} are learners.`;
@@ -349,7 +336,7 @@ function learnersText(picture: PanelPicture): string {
 function laggardNotes(picture: PanelPicture, leader: NodePicture): readonly HeadlineNote[] {
   const nameOf = nodeNameLookup(picture);
   // After a partition, it is clear that the nodes on the other side lag. So they are not named.
-  const side = partitionSides(picture).find(({ nodes }) => nodes.includes(leader.id));
+  const side = picture.facts.sides.find(({ nodes }) => nodes.includes(leader.id));
   const lagging = picture.nodes.filter(
     (node) => isLagging(node, leader) && side?.nodes.includes(node.id) !== false,
   );
@@ -357,7 +344,7 @@ function laggardNotes(picture: PanelPicture, leader: NodePicture): readonly Head
     return noteOf("lagging", `The logs of ${lagging.length} nodes lag behind.`);
   return lagging.flatMap(({ id, lastLogIndex }) => {
     const [name, behind] = [nameOf(id), leader.lastLogIndex - lastLogIndex];
-    const isUnheard = picture.cutLinks.some(({ from, to }) => from === id && to === leader.id);
+    const isUnheard = isDeadLink(picture, id, leader.id);
     return noteOf(
       "lagging",
       isUnheard

@@ -1,9 +1,8 @@
-import { unreachable, type NodeId } from "../../../raft/index.ts";
+import { unreachable, type LogIndex, type NodeId } from "../../../raft/index.ts";
 import { isOfOwnNodes, type NodePicture, type PanelPicture } from "../protocol/protocol.ts";
 import { blameCertaintyOf } from "./shown-diagnosis.ts";
 import { missingLogText, loggedIndexes, loggedRoleText } from "./logged-node.ts";
 import {
-  configurationOf,
   isMajorityKnown,
   membershipStatusIn,
   ownConfiguration,
@@ -14,28 +13,17 @@ import {
 /** In a cluster with more nodes, the nodes on the ring have no text beside them. */
 export const maxLabelledNodes = 9;
 
-/**
- * True if the node believes that it leads, but can commit nothing more: another node has won a newer
- * term, or too many voters have reached one. A single node that was cut off reaches newer terms, too,
- * while the leader goes on with the others.
- */
+/** True if the node believes that it leads, but can commit nothing more. */
 export function isStaleLeader(
-  node: NodePicture,
-  cluster: Pick<PanelPicture, "members" | "nodes">,
+  { id }: NodePicture,
+  { facts }: Pick<PanelPicture, "facts">,
 ): boolean {
-  if (node.life !== "running" || node.role !== "leader" || !isTermKnown(node)) return false;
-  if (cluster.nodes.some(({ lastLogTerm }) => lastLogTerm > node.currentTerm)) return true;
-  const later = cluster.nodes.filter(
-    (other) => other.life === "running" && other.currentTerm > node.currentTerm,
-  );
-  if (later.length === 0) return false;
-  const ids = new Set(later.map(({ id }) => id));
-  return (
-    later.some(({ role }) => role === "leader") ||
-    talliesOf(ownConfiguration(node, cluster), (id) => !ids.has(id)).some(
-      ({ counted, needed }) => counted < needed,
-    )
-  );
+  return facts.staleLeaders.includes(id);
+}
+
+/** Whether the node's entry at this index can never be committed. */
+export function isDoomedAt({ id }: NodePicture, index: LogIndex, { facts }: PanelPicture): boolean {
+  return index >= (facts.firstDoomed[id] ?? Infinity);
 }
 
 /** True if the node was found to hang by the moment shown, and has not crashed since. */
@@ -58,7 +46,7 @@ export function isLagging({ life, lastLogIndex }: NodePicture, leader: NodePictu
 /** Counts the votes of a candidate, by the configuration in the candidate's log. */
 export function voteTallies(
   node: NodePicture,
-  picture: Pick<PanelPicture, "members" | "nodes">,
+  picture: Pick<PanelPicture, "facts">,
 ): readonly [VoterCount, ...VoterCount[]] {
   const configuration = ownConfiguration(node, picture);
   return talliesOf(configuration, (voter) => node.ballots?.[voter] === "granted");
@@ -144,7 +132,7 @@ export function shownRoleText(
   if (node.role === "leader") {
     return isStaleLeader(node, picture) ? "stale leader" : "leader";
   }
-  const status = membershipStatusIn(configurationOf(picture), node.id);
+  const status = membershipStatusIn(picture.facts.configuration, node.id);
   switch (status) {
     case "voter":
       return "follower";

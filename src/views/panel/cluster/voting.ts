@@ -2,23 +2,18 @@ import {
   isVoter,
   majorityOf,
   membersIn,
-  simpleConfiguration,
   type Configuration,
   type NodeId,
 } from "../../../raft/index.ts";
 import type { NodePicture, PanelPicture } from "../protocol/protocol.ts";
 
-/** The leader: the node in the newest term among those that say they lead. */
-export function shownLeaderIn({ nodes }: Pick<PanelPicture, "nodes">): NodePicture | undefined {
-  let leader: NodePicture | undefined;
-  for (const node of nodes) {
-    if (node.life !== "running" || node.role !== "leader") continue;
-    if (leader === undefined || node.currentTerm > leader.currentTerm) leader = node;
-  }
-  return leader;
+/** The picture of the node that the facts name as the leader. It may be stale. */
+export function shownLeaderIn({
+  nodes,
+  facts,
+}: Pick<PanelPicture, "nodes" | "facts">): NodePicture | undefined {
+  return nodes.find(({ id }) => id === facts.leader?.id);
 }
-
-type Cluster = Pick<PanelPicture, "members" | "nodes">;
 
 /**
  * True if we know how many nodes make a majority. The log of another program may leave out nodes
@@ -31,23 +26,12 @@ export function isMajorityKnown({
   return !source.isObserved || nodes.some(hasVoters);
 }
 
-/**
- * The configuration whose voters count: that of the running node with the most
- * up-to-date log (§6, §5.4.1), because a leader may be stale. All members count if no node knows a configuration, as before the
- * first one starts.
- */
-export function configurationOf({ members, nodes }: Cluster): Configuration {
-  let newest: NodePicture | undefined;
-  for (const node of nodes) {
-    if (node.life !== "running" || !hasVoters(node)) continue;
-    if (newest === undefined || hasNewerLog(node, newest)) newest = node;
-  }
-  return newest?.configuration ?? simpleConfiguration(members.map(({ id }) => id));
-}
-
 /** The configuration in a candidate's own log. The candidate counts its votes by it. */
-export function ownConfiguration(node: NodePicture, cluster: Cluster): Configuration {
-  return hasVoters(node) ? node.configuration : configurationOf(cluster);
+export function ownConfiguration(
+  node: NodePicture,
+  { facts }: Pick<PanelPicture, "facts">,
+): Configuration {
+  return hasVoters(node) ? node.configuration : facts.configuration;
 }
 
 /** How many voters of one configuration are counted, and how many are needed for a majority. */
@@ -90,9 +74,4 @@ export function membershipStatusIn(configuration: Configuration, node: NodeId): 
 
 function hasVoters({ configuration }: NodePicture): boolean {
   return configuration.voters.length > 0;
-}
-
-export function hasNewerLog(one: NodePicture, other: NodePicture): boolean {
-  if (one.lastLogTerm !== other.lastLogTerm) return one.lastLogTerm > other.lastLogTerm;
-  return one.lastLogIndex > other.lastLogIndex;
 }

@@ -12,14 +12,8 @@ import type {
   PanelPicture,
   RecentValues,
 } from "../protocol/protocol.ts";
-import { isPersistenceKnown } from "../cluster/node-status.ts";
-import {
-  configurationOf,
-  hasNewerLog,
-  isMajorityKnown,
-  shownLeaderIn,
-  votersIn,
-} from "../cluster/voting.ts";
+import { isDoomedAt, isPersistenceKnown } from "../cluster/node-status.ts";
+import { isMajorityKnown, shownLeaderIn, votersIn } from "../cluster/voting.ts";
 
 /**
  * All that the log table shows at one moment: a column for each visible index, and a row for each
@@ -44,7 +38,7 @@ export interface LogTableModel {
 export interface LogTableColumn {
   readonly index: LogIndex;
   /**
-   * The term of the entry in the reference log (see `referenceNodeIn`). Null beyond the end of that log, and for
+   * The term of the entry in the reference log (`ClusterFacts.reference`). Null beyond the end of that log, and for
    * an entry that a snapshot has replaced.
    */
   readonly term: Term | null;
@@ -126,13 +120,13 @@ export function logTableModel(
   picture: PanelPicture,
   selected: NodeId | null = null,
 ): LogTableModel {
-  const { logTable, nodes } = picture;
-  const reference = referenceNodeIn(picture);
+  const { logTable, nodes, facts } = picture;
+  const reference = nodes.find(({ id }) => id === facts.reference);
   const leader = shownLeaderIn(picture) ?? null;
   const commitIndex = clusterCommitIndex(picture);
   const counted = reference === undefined ? [] : (logTable.rows[reference.id] ?? []);
   const width = Math.max(0, ...Object.values(logTable.rows).map((terms) => terms.length));
-  const configuration = configurationOf(picture);
+  const { configuration } = facts;
   const disputed = disputedIndexes(picture, counted);
   const context: ModelContext = {
     picture,
@@ -167,11 +161,6 @@ export function isInheritedTerm(term: Term, { entryTally }: PanelPicture): boole
   return term <= (entryTally?.inheritedTerm ?? 0);
 }
 
-/** Only then can we tell that an entry will never be committed. */
-export function keepsRules({ source, findings }: PanelPicture): boolean {
-  return !source.isObserved && source.without.length === 0 && findings.length === 0;
-}
-
 /** The model with only the columns from position `from` to just before position `to`. */
 export function sliceColumns(model: LogTableModel, from: number, to: number): LogTableModel {
   return {
@@ -180,26 +169,6 @@ export function sliceColumns(model: LogTableModel, from: number, to: number): Lo
     columns: model.columns.slice(from, to),
     rows: model.rows.map((row) => ({ ...row, cells: row.cells.slice(from, to) })),
   };
-}
-
-/**
- * The node with the reference log, to which the log table compares all others: the leader, else the
- * node whose log is the most up-to-date (§5.4.1). The leader is not used if any log holds entries
- * of a newer term, because another node has led since. Nor is it in a played log, whose lines may not show
- * the leader's entries.
- */
-export function referenceNodeIn(picture: Pick<PanelPicture, "nodes">): NodePicture | undefined {
-  const leader = shownLeaderIn(picture);
-  const { nodes } = picture;
-  const isWhole = leader !== undefined && leader.logged === undefined;
-  if (isWhole && nodes.every((node) => node.lastLogTerm <= leader.currentTerm)) {
-    return leader;
-  }
-  let best: NodePicture | undefined;
-  for (const node of nodes) {
-    if (best === undefined || hasNewerLog(node, best)) best = node;
-  }
-  return best;
 }
 
 interface ModelContext {
@@ -275,9 +244,6 @@ function cellsOf(context: ModelContext, node: NodePicture): readonly LogTableCel
   const { first, rows, commands, others } = picture.logTable;
   const isDown = node.life !== "running";
   const areSavesKnown = isPersistenceKnown(picture);
-  const isFateSure = keepsRules(picture);
-  // Terms never fall along a log, so no older entry can follow the last committed one.
-  const committedTerm = counted[commitIndex - first] ?? 0;
   const own = new Map(
     others.filter((other) => other.node === node.id).map(({ index, command }) => [index, command]),
   );
@@ -313,7 +279,7 @@ function cellsOf(context: ModelContext, node: NodePicture): readonly LogTableCel
       isApplied: !isDown && index <= node.lastApplied,
       isSaved: index <= node.savedIndex || !areSavesKnown,
       isBroken: isBrokenAt(context, node, at),
-      isDoomed: isFateSure && (index <= commitIndex ? isOther : term < committedTerm),
+      isDoomed: isDoomedAt(node, index, picture),
     };
   });
 }

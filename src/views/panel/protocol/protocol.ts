@@ -11,6 +11,7 @@ import type {
 import type { SourceLocation } from "../../../rules/index.ts";
 import type {
   Ballot,
+  ClusterFacts,
   Could,
   LeaderSpan,
   MarkKind,
@@ -20,6 +21,7 @@ import type {
 import type { Member } from "../../../cluster/index.ts";
 import type { CitedSentence, ForecastSentence } from "../../wording/index.ts";
 import type {
+  DirectedLink,
   Disturbance,
   FigureRule,
   LoggedNode,
@@ -35,7 +37,7 @@ export type * from "./beat-picture.ts";
 export * from "./commands.ts";
 export * from "./program-pictures.ts";
 export * from "./source-info.ts";
-export type { Could };
+export type { ClusterFacts, Could };
 
 // The messages between the panel, which is a web page, and the extension host. All of them are
 // plain JSON. The host decodes each request from `unknown`: see decode-request.ts.
@@ -117,9 +119,10 @@ export interface PanelPicture extends ReadingAids {
   readonly clock: ClockPicture;
   /** In the order of the members. */
   readonly nodes: readonly NodePicture[];
+  readonly facts: ClusterFacts;
   /** Messages on their way, and those that were lost less than `lostShownMillis` ago. */
   readonly flights: readonly FlightPicture[];
-  readonly cutLinks: readonly { readonly from: NodeId; readonly to: NodeId }[];
+  readonly cutLinks: readonly DirectedLink[];
   /** The delays and losses that users have set. `findLinkFault` tells which one applies to a link. */
   readonly disturbances: readonly Disturbance[];
   readonly logTable: LogTablePicture;
@@ -330,8 +333,6 @@ export interface NewestCommand {
   readonly command: string;
   /** The log that counts has this entry too. */
   readonly isValid: boolean;
-  /** A committed entry of a newer term stands before its index. */
-  readonly isOutdated: boolean;
 }
 
 /** Stands in the log table for the command of the entry with which a leader begins its term. */

@@ -1,8 +1,8 @@
 import type { Millis, NodeId, Term } from "../../../raft/index.ts";
-import { voteTallies } from "../cluster/node-status.ts";
+import { isDoomedAt, voteTallies } from "../cluster/node-status.ts";
 import { ownConfiguration, talliesOf } from "../cluster/voting.ts";
 import type { LessonParts } from "../lesson-parts.ts";
-import { clusterCommitIndex, isInheritedTerm, keepsRules } from "../log-table/model.ts";
+import { clusterCommitIndex, isInheritedTerm } from "../log-table/model.ts";
 import type { NewestCommand, NodePicture, PanelPicture } from "../protocol/protocol.ts";
 
 /** What a node wears: the result of the messages that it has got. It depends only on the moment shown. */
@@ -78,9 +78,9 @@ function entryBadge(node: NodePicture, picture: PanelPicture, time: Millis): Nod
     return { kind: "deleted", command: deleted.command, term: deleted.term };
   const newest = picture.logTable.newest?.[id];
   if (newest === undefined) return undefined;
-  const { index, term, command, isValid, isOutdated } = newest;
+  const { index, term, command, isValid } = newest;
   const isDecided = index <= clusterCommitIndex(picture);
-  const isDoomed = keepsRules(picture) && (isDecided ? !isValid : isOutdated);
+  const isDoomed = isDoomedAt(node, index, picture);
   const open = isInheritedTerm(term, picture) ? "unknown" : "uncommitted";
   const status = isDecided && isValid ? "committed" : isDoomed ? "doomed" : open;
   const knowsCommit = life === "running" && index <= node.commitIndex;

@@ -81,9 +81,7 @@ export class EpisodeFeed {
   #parts(): EpisodeParts {
     const { history, playhead } = this.#options;
     const source = this.#options.source();
-    const hasAllEvents = !source.isObserved && !history.isObserved;
-    const keepsRules = source.without.length === 0 && history.findings.length === 0;
-    if (!hasAllEvents || !keepsRules) return { episodes: null, entryTally: null };
+    if (!areFatesCertain(source, history)) return { episodes: null, entryTally: null };
     const now = history.episodesAt(playhead.seq);
     return {
       episodes: hidesMinorEvents(source) ? this.#rows(now) : null,
@@ -169,6 +167,12 @@ export class EpisodeFeed {
     const entryName = entryNamesIn(list, evidence.view, format);
     return { ...evidence, history, format, replacements, entryName };
   }
+}
+
+/** Only a run that has all events and keeps Raft's rules shows what can become of an entry. */
+export function areFatesCertain(source: SourceInfo, history: History): boolean {
+  const hasAllEvents = !source.isObserved && !history.isObserved;
+  return hasAllEvents && source.without.length === 0 && history.findings.length === 0;
 }
 
 /**

@@ -70,10 +70,9 @@ export function logTablePicture(
     return [id, terms] as const;
   });
   const commands = authoritativeEntries.map((entry, at) => commandOf(entry, first + at));
-  const commitIndex = Math.max(0, ...nodes.map(([, node]) => node?.commitIndex ?? 0));
   const newest = () =>
     nodes.flatMap(([id, node]) => {
-      const found = node && newestCommand(node.log, entryOf, commitIndex, format);
+      const found = node && newestCommand(node.log, entryOf, format);
       return found === undefined ? [] : [[id, found] as const];
     });
   return {

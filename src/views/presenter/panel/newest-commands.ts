@@ -23,15 +23,10 @@ export const commandLength = 40;
 export function newestCommand(
   log: Log,
   validEntryAt: (index: LogIndex) => Entry | undefined,
-  commitIndex: LogIndex,
   format: FormatContext,
 ): NewestCommand | undefined {
   const found = lastCommandIn(log, 1, format);
-  if (found === undefined) return undefined;
-  const { index, term } = found;
-  // Terms never fall along a log, so no older entry can follow the last committed one.
-  const isOutdated = index > commitIndex && term < (validEntryAt(commitIndex)?.term ?? 0);
-  return { ...found, isValid: validEntryAt(index)?.term === term, isOutdated };
+  return found && { ...found, isValid: validEntryAt(found.index)?.term === found.term };
 }
 
 /** Finding the deleted entries takes a replay, and every heartbeat asks again. */

@@ -2,6 +2,7 @@ import type { Member } from "../../../cluster/index.ts";
 import {
   authoritativeEntryLookup,
   beforeClockEvents,
+  clusterFacts,
   stepEndAfter,
   stepEndBefore,
   type History,
@@ -49,7 +50,7 @@ import {
 } from "../../wording/sentences/index.ts";
 import { stepTexts } from "../../wording/narrator/index.ts";
 import { selectionDetail } from "./selection-detail.ts";
-import { EpisodeFeed } from "./episode-feed.ts";
+import { areFatesCertain, EpisodeFeed } from "./episode-feed.ts";
 import { EventList } from "./event-list.ts";
 import { findingLines } from "./finding-lines.ts";
 import { FlightFeed } from "./flight-feed.ts";
@@ -559,6 +560,7 @@ export class PanelSession {
       forecast: this.#forecast(aids.forecast),
       source: { ...source(), ...(this.#debugging && { debugging: this.#debugging }) },
       members,
+      facts: this.#facts(moment, members),
       clock: this.#playhead.clock(moment),
       cutLinks: cutLinksAmong(members, moment.view),
       disturbances: moment.view.disturbances,
@@ -573,6 +575,18 @@ export class PanelSession {
       beat: guided(this.beats.picture()),
       runs: this.#runs.pictures(runs?.() ?? []),
     };
+  }
+
+  #facts(moment: Moment, members: readonly Member[]): PanelPicture["facts"] {
+    const { history, source } = this.#options;
+    const furthest = areFatesCertain(source(), history)
+      ? history.episodesAt(moment.seq).furthest
+      : null;
+    return clusterFacts(
+      moment,
+      members.map(({ id }) => id),
+      furthest,
+    );
   }
 
   #forecast(forecast: PanelPicture["forecast"]): PanelPicture["forecast"] {

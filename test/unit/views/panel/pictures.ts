@@ -1,3 +1,11 @@
+import { emptyLog } from "../../../../src/raft/index.ts";
+import { clusterFacts } from "../../../../src/run/history/index.ts";
+import {
+  initialMoment,
+  linkName,
+  unstartedNodeView,
+  type NodeView,
+} from "../../../../src/trace/index.ts";
 import {
   clusterNotes,
   createHeadline,
@@ -69,7 +77,7 @@ export function picture(
   nodes: readonly NodePicture[],
   more: Partial<PanelPicture> = {},
 ): PanelPicture {
-  return {
+  return withFacts({
     source: liveSource,
     members: nodes.map(({ id }, at) => ({
       id,
@@ -103,7 +111,26 @@ export function picture(
     replaced: "",
     termColours: {},
     ...more,
+  });
+}
+
+/** Adds what the host says about a cluster that looks like this. Only the end of each log is known. */
+function withFacts(shown: Omit<PanelPicture, "facts">): PanelPicture {
+  const nodes = shown.nodes.map((each): [string, NodeView] => {
+    const { id, life, role, currentTerm, configuration, logged, lastLogIndex, lastLogTerm } = each;
+    const log = { ...emptyLog, start: lastLogIndex, startTerm: lastLogTerm };
+    const kind = life === "running" ? life : "crashed";
+    const known = { life: { kind }, role, currentTerm, configuration, log } as const;
+    return [id, { ...unstartedNodeView(id), ...known, ...(logged && { logged }) }];
+  });
+  const view = {
+    ...initialMoment.view,
+    nodes: new Map(nodes),
+    cutLinks: new Set(shown.cutLinks.map(({ from, to }) => linkName(from, to))),
+    disturbances: shown.disturbances,
   };
+  const members = shown.members.map(({ id }) => id);
+  return { ...shown, facts: clusterFacts({ view, timing: null }, members, null) };
 }
 
 /** The headline with all its possible notes, in the order of their importance. It shows the first two. */

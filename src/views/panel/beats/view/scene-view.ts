@@ -1,6 +1,6 @@
 import { html, nothing, render, svg, type TemplateResult } from "lit";
 import { drawnTimer } from "../../cluster/drawn-timer.ts";
-import { partitionSides } from "../../cluster/partition.ts";
+import { partitionSides } from "../../../../trace/index.ts";
 import { fonts } from "../../drawing/fonts.ts";
 import { html as element } from "../../drawing/view/html.ts";
 import { figureRadius, nodeFigure } from "../../drawing/view/node-figure.ts";
@@ -69,8 +69,9 @@ export class SceneView implements View {
       ...seated(picture.nodes, layout.nodes),
       ...seated(scene.clients, layout.clients),
     ]);
-    const cutLinks = scene.invited?.kind === "cut" ? scene.invited.links : picture.cutLinks;
-    const [one, other] = partitionSides({ ...picture, cutLinks }).map(({ nodes }) =>
+    const without = scene.invited?.kind === "cut" ? scene.invited.links : picture.facts.deadLinks;
+    const ids = picture.members.map(({ id }) => id);
+    const [one, other] = partitionSides(ids, without).map((nodes) =>
       nodes.flatMap((id) => positions.get(id) ?? []),
     );
     const wall = one && other && partitionLineBetween(one, other);

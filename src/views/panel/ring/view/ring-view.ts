@@ -2,7 +2,7 @@ import type { NodeId } from "../../../../raft/index.ts";
 import { lessonParts } from "../../lesson-parts.ts";
 import { canBePartitioned } from "../group-selection.ts";
 import type { PanelModel } from "../../model.ts";
-import { labelledSides, partitionSides } from "../../cluster/partition.ts";
+import { labelledSides } from "../../cluster/partition.ts";
 import type { FlightPicture, NodePicture, PanelPicture } from "../../protocol/protocol.ts";
 import { nodeBoxes, ringLayout, type Box, type RingLayout } from "../ring-layout.ts";
 import { ringOrder } from "../ring-order.ts";
@@ -90,6 +90,7 @@ export class RingView implements View {
       before !== null &&
       before.layout === layout &&
       before.picture.nodes === picture.nodes &&
+      before.picture.facts === picture.facts &&
       before.picture.cutLinks === picture.cutLinks &&
       before.picture.disturbances === picture.disturbances &&
       before.picture.source === picture.source &&
@@ -124,13 +125,15 @@ export class RingView implements View {
 
   #layoutOf(picture: PanelPicture, showsDetails: boolean): RingLayout | null {
     const before = this.#drawn;
-    const { members, cutLinks } = picture;
-    const isSame = before?.picture.members === members && before.picture.cutLinks === cutLinks;
+    const { members } = picture;
+    const groups = groupsOf(picture);
+    const isSame =
+      before?.picture.members === members &&
+      groupsOf(before.picture).join("|") === groups.join("|");
     if (isSame && before.showsDetails === showsDetails) return before.layout;
     this.#labelLayoutKey = "";
     const { width, height } = this.#size;
     const ids = members.map(({ id }) => id);
-    const groups = partitionSides(picture).map(({ nodes }) => nodes);
     // The eye must follow nodes that trade places. After a resize, they are there at once.
     this.#svg.classList.toggle("is-gliding", before !== null && !isMotionReduced());
     return ringLayout(ringOrder(ids, groups), width, height, showsDetails ? 2 : 1);
@@ -236,4 +239,8 @@ export class RingView implements View {
 function focusedFlight(): SVGElement | null {
   const { activeElement: active } = document;
   return active instanceof SVGElement && active.matches("[data-flight]") ? active : null;
+}
+
+function groupsOf({ facts }: PanelPicture): readonly (readonly NodeId[])[] {
+  return facts.sides.map(({ nodes }) => nodes);
 }

@@ -296,6 +296,7 @@ function inputsOf(model: PanelModel, picture: PanelPicture): readonly unknown[] 
     clock,
     members,
     nodes,
+    facts,
     cutLinks,
     disturbances,
     entryTally,
@@ -333,5 +334,5 @@ function inputsOf(model: PanelModel, picture: PanelPicture): readonly unknown[] 
       Object.values(configuration).join(" "),
     ],
   );
-  return [model.refusal, ...ofRun, cutLinks, disturbances, entryTally, replaced, ...ofNodes];
+  return [model.refusal, ...ofRun, facts, cutLinks, disturbances, entryTally, replaced, ...ofNodes];
 }

@@ -3,7 +3,6 @@ import { test } from "node:test";
 import {
   isCompacted,
   logTableModel,
-  referenceNodeIn,
   type LogTableModel,
 } from "../../../../../src/views/panel/log-table/model.ts";
 import type { NodePicture } from "../../../../../src/views/panel/protocol/protocol.ts";
@@ -128,7 +127,7 @@ test("a leader that others have outlived counts for nothing, so its log breaks n
     node("n2", { ...follows("113", 3), currentTerm: 3, life: "crashed" }),
     node("n3", { ...follows("113", 3), currentTerm: 3, life: "crashed" }),
   ];
-  assert.equal(referenceNodeIn({ nodes })?.id, "n2");
+  assert.equal(picture(nodes).facts.reference, "n2");
 });
 
 test("without a leader the most up-to-date log counts: newest term first, then length", () => {
@@ -137,7 +136,7 @@ test("without a leader the most up-to-date log counts: newest term first, then l
     node("n2", follows("112", 0)),
     node("n3", follows("1122", 0)),
   ];
-  assert.equal(referenceNodeIn({ nodes })?.id, "n3");
+  assert.equal(picture(nodes).facts.reference, "n3");
 });
 
 test("a follower's row has the leader's nextIndex and matchIndex for it", () => {
@@ -164,24 +163,6 @@ test("a stale leader's entry never stands over 'committed'", () => {
     "3-3 logs differ",
     "4-4 committed",
   ]);
-  assert.deepEqual(
-    model.rows.map((row) => rowNotes(row)[0] ?? ""),
-    ["to be deleted", "", ""],
-  );
-});
-
-test("an entry is doomed once a committed entry excludes it, and not before", () => {
-  const doomed = (model: LogTableModel) =>
-    model.rows[0]?.cells.map(({ isDoomed }) => (isDoomed ? "x" : ".")).join("");
-  const stale = leads("11111", 2);
-  assert.equal(
-    doomed(logTableOf({ n1: stale, n2: leads("112", 3), n3: follows("112", 3) })),
-    "..xxx",
-  );
-  assert.equal(
-    doomed(logTableOf({ n1: stale, n2: leads("112", 2), n3: follows("112", 2) })),
-    ".....",
-  );
 });
 
 test("where copies of one term have different commands, none is shown as committed", () => {

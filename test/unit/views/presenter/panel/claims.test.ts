@@ -17,6 +17,7 @@ import {
 } from "../../../../../src/views/panel/cluster/headline.ts";
 import { labelledSides } from "../../../../../src/views/panel/cluster/partition.ts";
 import type { PanelPicture } from "../../../../../src/views/panel/index.ts";
+import { isEmptyCell, logTableModel } from "../../../../../src/views/panel/log-table/model.ts";
 import { nodeBadge } from "../../../../../src/views/panel/ring/node-badge.ts";
 import { entryNamesIn } from "../../../../../src/views/presenter/panel/entry-names.ts";
 import {
@@ -58,6 +59,7 @@ const oracles = {
   narrator: narratorOracles,
   badge: badgeOracles,
   node: { down: 0 },
+  cell: { doomed: 0, "not doomed": 0 },
   title: { "no leader": 0, leads: 0, "no majority": 0 },
   reason: { stays: 0 },
   side: { majority: 0, minority: 0 },
@@ -289,6 +291,24 @@ function checkDownNodes({ nodes, logTable }: PanelPicture, shown: Shown, tally: 
   }
 }
 
+/** An entry is doomed if another is committed at its index, or one of a newer term before it. */
+function checkCells(picture: PanelPicture, shown: Shown, tally: Tally): void {
+  const { truth, now } = shown;
+  const { first, rows } = logTableModel(picture);
+  for (const { node, cells } of rows)
+    for (const [at, cell] of cells.entries()) {
+      if (isEmptyCell(cell)) continue;
+      const { term, isDoomed } = cell;
+      const index = first + at;
+      const committed = truth.committed.get(Math.min(index, now.commitIndex))?.term ?? 0;
+      const isExcluded = index <= now.commitIndex ? committed !== term : committed > term;
+      // Snapshots may have replaced every copy of the committed entry.
+      const isHidden = [...now.logs.values()].some((log) => log.start > index);
+      const isTrue = isDoomed === isExcluded || (isHidden && !isDoomed);
+      tally.add(isDoomed ? "cell doomed" : "cell not doomed", isTrue, shown, [node.id, index]);
+    }
+}
+
 function checkBadges(picture: PanelPicture, shown: Shown, tally: Tally): void {
   for (const node of picture.nodes) {
     const badge = nodeBadge(node, picture, undefined, picture.clock.time);
@@ -376,6 +396,7 @@ function checkRun(seed: number, tally: Tally): void {
     checkSides(picture, shown, tally);
     checkDownNodes(picture, shown, tally);
     checkBadges(picture, shown, tally);
+    checkCells(picture, shown, tally);
     // A continued cluster has no last entry, and the run of another program has no tally.
     const { last: _, ...continued } = update.picture.entryTally;
     const notes = [picture.entryTally, continued, null].flatMap((entryTally) =>

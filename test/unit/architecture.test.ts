@@ -259,6 +259,21 @@ function exportedTwice(all: readonly Pick<SourceFile, "path" | "text">[]): reado
     .map(([name, places]) => `${name}: ${places.map(({ path }) => path).join(", ")}`);
 }
 
+test("of the views, only titles, headers and the table of traits ask for the kind of a run", () => {
+  const asking = files
+    .filter(({ path, text }) => path.startsWith("views/") && /\babout\??\.kind\b/.test(text))
+    .map(({ path }) => path.slice(path.lastIndexOf("/") + 1))
+    .filter((name) => !name.endsWith("-header.ts"));
+  assert.deepEqual(asking.toSorted(), [
+    "beat-view.ts",
+    "diagnosis-folds.ts",
+    "privacy-notice.ts",
+    "run-traits.ts",
+    "source-info.ts",
+    "status-view.ts",
+  ]);
+});
+
 test("no name is exported by two files", () => {
   assert.deepEqual(exportedTwice(files), []);
 });

@@ -4,6 +4,7 @@ import {
   hasDiagnosis,
   maxEventLines,
   opensWithDetails,
+  traitsOf,
   virtualSeedOf,
   type EventLine,
   type FlightPicture,
@@ -321,8 +322,7 @@ function newlyAtFault(
   const wasKnown =
     run === before.run &&
     (before.picture === null ? selection !== null : hasDiagnosis(before.picture.source));
-  const isFollowed =
-    selection?.kind === "node" && virtualSeedOf(picture.source.about) !== undefined;
+  const isFollowed = selection?.kind === "node" && traitsOf(picture.source).isDebuggable;
   return wasKnown || isFollowed ? undefined : nodeAtFault(shownDiagnosis(picture)?.cause, picture);
 }
 

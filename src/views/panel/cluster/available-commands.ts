@@ -4,6 +4,7 @@ import {
   type HostLimits,
   type PanelCommand,
 } from "../protocol/commands.ts";
+import { traitsOf } from "../protocol/run-traits.ts";
 import type { SourceInfo } from "../protocol/source-info.ts";
 
 /** Leaves out the buttons that can never work with these nodes, or in this host. */
@@ -11,11 +12,12 @@ export function filterAvailableButtons<Button extends { readonly command: PanelC
   source: SourceInfo,
   buttons: readonly Button[],
 ): readonly Button[] {
-  const { about, isObserved } = source;
-  const isRaftos = about?.kind === "ownNodes" && about.wire === "raftos";
+  const { isObserved } = source;
+  const { hasClients } = traitsOf(source);
   return buttons.filter(({ command }) => {
     const { needs } = panelCommandProperties[command];
-    const isUseless = (needs === "builtInNodes" && isObserved) || (needs === "clients" && isRaftos);
+    const isUseless =
+      (needs === "builtInNodes" && isObserved) || (needs === "clients" && !hasClients);
     return hostSupports(source, command) && !isUseless;
   });
 }

@@ -11,8 +11,8 @@ import {
 } from "./node-status.ts";
 import {
   hidesOwnCluster,
-  isLogPlayback,
   isScriptDriven,
+  traitsOf,
   type NodePicture,
   type PanelPicture,
   type SourceInfo,
@@ -51,9 +51,9 @@ const maxNotes = 2;
 
 /** Describes the cluster at this moment. */
 export function createHeadline(picture: PanelPicture): ClusterHeadline {
-  const headline = isLogPlayback(picture.source)
-    ? loggedHeadline(picture)
-    : clusterHeadline(picture);
+  const headline = traitsOf(picture.source).areRolesKnown
+    ? clusterHeadline(picture)
+    : loggedHeadline(picture);
   const alarm = brokenOf(picture);
   return {
     ...headline,

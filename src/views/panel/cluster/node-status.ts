@@ -1,5 +1,5 @@
 import { unreachable, type LogIndex, type NodeId } from "../../../raft/index.ts";
-import { isOfOwnNodes, type NodePicture, type PanelPicture } from "../protocol/protocol.ts";
+import { traitsOf, type NodePicture, type PanelPicture } from "../protocol/protocol.ts";
 import { blameCertaintyOf } from "./shown-diagnosis.ts";
 import { missingLogText, loggedIndexes, loggedRoleText } from "./logged-node.ts";
 import {
@@ -109,12 +109,6 @@ export function downNodeText({ life, isScriptEnd }: NodePicture): string {
   return isScriptEnd === true ? "script ended" : "crashed";
 }
 
-/** The word that is true of every node of this source that does not run. */
-export function downLegendText({ about }: PanelPicture["source"]): string {
-  if (about?.kind === "logs") return "stopped";
-  return about?.kind === "ownNodes" && about.wire === "raftos" ? "down" : "crashed";
-}
-
 export function shownRoleText(
   node: NodePicture,
   picture: PanelPicture,
@@ -165,7 +159,7 @@ export function timerText(node: NodePicture, picture: PanelPicture, time: number
   if (node.life !== "running") {
     if (node.lastLogIndex === 0) return "no entries";
     // We do not know what a student's own node has saved.
-    return isOfOwnNodes(picture.source)
+    return traitsOf(picture.source).isReadFromMessages
       ? `had log up to ${node.lastLogIndex}`
       : `keeps log up to ${node.lastLogIndex}`;
   }
@@ -202,7 +196,7 @@ function stateLabel(node: NodePicture, picture: PanelPicture): string {
   }
   if (node.life !== "running") {
     const { currentTerm, lastLogIndex } = node;
-    return isOfOwnNodes(picture.source)
+    return traitsOf(picture.source).isReadFromMessages
       ? `${name}, ${role}, last seen: term ${currentTerm}, log up to ${lastLogIndex}`
       : `${name}, ${role}, on disk: term ${currentTerm}, log up to ${lastLogIndex}`;
   }

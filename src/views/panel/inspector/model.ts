@@ -7,6 +7,7 @@ import {
   hasDiagnosis,
   isLive,
   isWatchOnly,
+  traitsOf,
   type FlightEnd,
   type FlightPicture,
   type NodePicture,
@@ -54,7 +55,7 @@ export function inspectedNode(
  * there.
  */
 export function hasNodeFiles(source: PanelPicture["source"]): boolean {
-  return source.hasControl && source.about?.kind === "live";
+  return source.hasControl && traitsOf(source).hasNodeFiles;
 }
 
 /**

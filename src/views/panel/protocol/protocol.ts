@@ -36,6 +36,7 @@ import type { SourceInfo } from "./source-info.ts";
 export type * from "./beat-picture.ts";
 export * from "./commands.ts";
 export * from "./program-pictures.ts";
+export * from "./run-traits.ts";
 export * from "./source-info.ts";
 export type { ClusterFacts, Could };
 

@@ -3,8 +3,9 @@ import type { Diagnosis, OwnNodesSummary } from "../../../rules/index.ts";
 import { lostShownMillis, type LogSummary, type RunOrigin } from "../../../trace/index.ts";
 import type { CitedSentence } from "../../wording/index.ts";
 import { hostSupports, type HostLimits } from "./commands.ts";
+import { traitsOf } from "./run-traits.ts";
 
-/** What the panel knows about the source of its run. `about` decides only texts, and whether the nodes have files. */
+/** What the panel knows about the source of its run. `traitsOf` tells what follows from its kind. */
 export interface SourceInfo extends HostLimits {
   /** Null if a saved run does not say so. */
   readonly about: RunOrigin | null;
@@ -156,16 +157,6 @@ export function isScriptDriven({ lesson }: SourceInfo): boolean {
   return lesson?.isByHand === true;
 }
 
-/** Whether the nodes are processes of a student's program, now or in a saved run. */
-export function isOfOwnNodes({ about }: Pick<SourceInfo, "about">): boolean {
-  return about?.kind === "ownNodes";
-}
-
-/** Whether the run was read from the logs of another program, which leave most values unknown. */
-export function isLogPlayback({ about }: Pick<SourceInfo, "about">): boolean {
-  return about?.kind === "logs";
-}
-
 /** The seed of a test that ran in virtual time; undefined for all other runs. */
 export function virtualSeedOf(about: RunOrigin | null): string | undefined {
   return about?.kind === "recording" ? about.seed : undefined;
@@ -173,7 +164,7 @@ export function virtualSeedOf(about: RunOrigin | null): string | undefined {
 
 /** Whether the panel offers `debugMoment`, for a `diagnosis`, a `message` or a `seq`. */
 export function canBeDebugged(source: SourceInfo): boolean {
-  const isEndedSeed = virtualSeedOf(source.about) !== undefined && !isRunInProgress(source);
+  const isEndedSeed = traitsOf(source).isDebuggable && !isRunInProgress(source);
   return isEndedSeed && hostSupports(source, "debugMoment");
 }
 
@@ -184,7 +175,7 @@ export function hasDiagnosis({ diagnoses = [] }: SourceInfo): boolean {
 
 /** Whether the user looks for a bug in their program, and reads its prints and its variables together. */
 export function isDebuggingLayout(source: SourceInfo): boolean {
-  return hasDiagnosis(source) || virtualSeedOf(source.about) !== undefined;
+  return hasDiagnosis(source) || traitsOf(source).isDebuggable;
 }
 
 /** Whether the run still goes on. */

@@ -5,10 +5,9 @@ import {
   hasDiagnosis,
   hidesOwnCluster,
   isLive,
-  isLogPlayback,
-  isOfOwnNodes,
   isRunInProgress,
   isWatchOnly,
+  traitsOf,
   type CommandTarget,
   type NodePicture,
   type PanelCommand,
@@ -78,7 +77,7 @@ export function toolsOf(
     files: filterAvailableButtons(source, [
       ...(canBeDebugged(source) ? [debug(picture)] : []),
       ...(hasNodeFiles(source) && !hidesOwnCluster(source) ? fileTools(node) : []),
-      ...(isLogPlayback(source) ? [] : [nodeOutput()]),
+      ...(traitsOf(source).hasNodeOutput ? [nodeOutput()] : []),
       report(picture),
     ]),
     run: filterAvailableButtons(source, [
@@ -204,7 +203,7 @@ function clusterTools(picture: PanelPicture, node: NodePicture | undefined): rea
       isEnabled: canAct && nodes.length > 1,
       label: "Partition…",
     }),
-    ...(isOfOwnNodes(source) ? [faultSeries(canAct)] : []),
+    ...(traitsOf(source).isOwnProject ? [faultSeries(canAct)] : []),
     tool("timeOutNode", "bell", "Force Election Timeout", {
       key: "T",
       isEnabled: hasUp,
@@ -248,7 +247,7 @@ function fileTools(node: NodePicture | undefined): readonly Tool[] {
 }
 
 function start(source: PanelPicture["source"]): Tool {
-  if (isOfOwnNodes(source)) {
+  if (traitsOf(source).isOwnProject) {
     return tool("startOwnNodes", "debug-start", "Start My Own Nodes Again", {
       target: { isAgain: true },
       label: "Start Again",

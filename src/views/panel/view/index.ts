@@ -4,8 +4,8 @@ export { momentTime } from "../cluster/moment-time.ts";
 export { timeText } from "../../wording/index.ts";
 export { cellWidth, minCellWidth, shortTermText, type TermText } from "../log-table/columns.ts";
 export { applyPanelUpdate, loadingPanelModel, type PanelModel } from "../model.ts";
-export { isLogPlayback, messageWindow } from "../protocol/protocol.ts";
-export { downLegendText, nodeLabel } from "../cluster/node-status.ts";
+export { messageWindow, traitsOf } from "../protocol/protocol.ts";
+export { nodeLabel } from "../cluster/node-status.ts";
 export { maxNodesInRing } from "../ring/ring-layout.ts";
 export type { TimelineMessage } from "../timeline/message-paths.ts";
 export {

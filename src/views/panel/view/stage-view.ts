@@ -1,6 +1,6 @@
 import { lessonParts } from "../lesson-parts.ts";
 import type { PanelModel } from "../model.ts";
-import { isDebuggingLayout, isLogPlayback, type PanelPicture } from "../protocol/protocol.ts";
+import { isDebuggingLayout, traitsOf, type PanelPicture } from "../protocol/protocol.ts";
 import {
   computePageLayout,
   narrowBreakpoint,
@@ -233,6 +233,6 @@ function runKindOf(model: PanelModel, { beat, source }: PanelPicture): RunKind {
   if (document.body.classList.contains("is-slide"))
     return beat === null ? "slide" : "pictureAndLogs";
   if (isDebuggingLayout(source)) return "debugged";
-  if (isLogPlayback(source)) return "log";
+  if (!traitsOf(source).areCopiesKnown) return "log";
   return source.isObserved ? "observed" : "ours";
 }

@@ -1,14 +1,13 @@
 import {
   BallotMark,
   crown,
-  downLegendText,
-  isLogPlayback,
   lanePieces,
   laneY,
   svg,
   termColour,
   textWidth,
   timelineMessagesOf,
+  traitsOf,
   type LanePiece,
   type TimelineLanesContext,
 } from "../../panel/view/index.ts";
@@ -79,10 +78,14 @@ function notesOf(
     if (scale.at(to) - x < 1 && to < picture.timeline.end) continue;
     const isNewTerm = term !== known && term > 0;
     known = term;
-    const number = term === 0 && isLogPlayback(picture.source) ? "?" : term;
+    const number = term === 0 && !traitsOf(picture.source).areRolesKnown ? "?" : term;
     const [long, short] = [`term ${number}`, `t${number}`];
     if (what === "down") {
-      notes.push({ x: hasStart ? x + 8 : x, above: near, texts: [downLegendText(picture.source)] });
+      notes.push({
+        x: hasStart ? x + 8 : x,
+        above: near,
+        texts: [traitsOf(picture.source).downWord],
+      });
     } else if (what === "leader" || what === "candidate") {
       const texts = [`${what === "leader" ? "leader" : "candidate"}, ${long}`, long, short];
       notes.push({ x, above: aboveVotes, texts });

@@ -1,11 +1,10 @@
 import type { History } from "../../../run/history/index.ts";
 import { causeOfLoss, type TraceEvent } from "../../../trace/index.ts";
-import type { SourceInfo } from "../../panel/index.ts";
+import { traitsOf, type SourceInfo } from "../../panel/index.ts";
 
-/** Whether the list of events begins without its details. A lesson, a test or a log may be about any line. */
-export function hidesMinorEvents({ about, isGuided }: SourceInfo): boolean {
-  const kind = about?.kind;
-  return !isGuided && (kind === "live" || kind === "simulation" || kind === "ownNodes");
+/** Whether the list of events begins without its details. The tour may be about any line. */
+export function hidesMinorEvents(source: SourceInfo): boolean {
+  return !source.isGuided && traitsOf(source).hidesMinorEvents;
 }
 
 /**

@@ -1,11 +1,6 @@
 import type { Finding } from "../../../rules/index.ts";
 import type { History } from "../../../run/history/index.ts";
-import {
-  isLogPlayback,
-  maxEventLines,
-  type EventLine,
-  type SourceInfo,
-} from "../../panel/index.ts";
+import { maxEventLines, traitsOf, type EventLine, type SourceInfo } from "../../panel/index.ts";
 import type { MessageId, TraceEvent } from "../../../trace/index.ts";
 import {
   overwrittenCommandsText,
@@ -173,7 +168,9 @@ export class EventList {
 
   /** A played log may not show that a node has started again. */
   #lacksMajority(event: TraceEvent): boolean {
-    return this.#history.annotationOf(event) === "noMajorityUp" && !isLogPlayback(this.#source());
+    return (
+      this.#history.annotationOf(event) === "noMajorityUp" && traitsOf(this.#source()).areRolesKnown
+    );
   }
 
   /**

@@ -8,6 +8,7 @@ import {
 } from "../../../run/history/index.ts";
 import {
   isScriptDriven,
+  traitsOf,
   type NodePicture,
   type PeerPicture,
   type SourceInfo,
@@ -52,6 +53,7 @@ export function nodePicture(
   const ballots = ballotsOf(moment, id);
   const deleted = state && deletedCommand(id, moment, history, format);
   const commit = state && history.lastCauseOf(id, "commitIndex", moment.seq);
+  const areCommandsKnown = !source.isObserved || traitsOf(source).hasPlainNoOps;
   const { life, role, leaderId, currentTerm, votedFor, log } = nodeView;
   return {
     id,
@@ -71,7 +73,7 @@ export function nodePicture(
     commitIndex: nodeView.commitIndex,
     ...(commit && { committedAt: commit.time }),
     lastApplied: nodeView.lastApplied,
-    submitted: areCommandsKnown(source) ? submittedIn(nodeView) : null,
+    submitted: areCommandsKnown ? submittedIn(nodeView) : null,
     ...deadlines(isScriptDriven(source) ? undefined : state),
     ballots: ballots === null ? null : Object.fromEntries(ballots),
     peers: peersOf(state) ?? recordedPeersOf(nodeView),
@@ -85,12 +87,6 @@ export function nodePicture(
 function onDisk(node: NodeView, { seq }: Moment, history: History): NodeView {
   const { currentTerm, votedFor } = savedVoteOf(node, seq, history);
   return { ...node, currentTerm, votedFor, log: certainLog(node) };
-}
-
-/** Another program may give its empty entries a command, such as `NO-OP`. We know that raftos does not. */
-function areCommandsKnown(source: SourceInfo): boolean {
-  const { about } = source;
-  return !source.isObserved || (about?.kind === "ownNodes" && about.wire === "raftos");
 }
 
 function submittedIn({ log, commitIndex }: NodeView): NodePicture["submitted"] {

@@ -10,11 +10,9 @@ import {
 } from "../../../run/history/index.ts";
 import {
   decodePanelRequest,
-  isLogPlayback,
-  isOfOwnNodes,
   isScriptDriven,
   momentTime,
-  virtualSeedOf,
+  traitsOf,
   type BeatPicture,
   type CommandTarget,
   type DebuggingPicture,
@@ -147,7 +145,7 @@ export class PanelSession {
   constructor(options: SessionOptions) {
     const { history, members } = options;
     this.#options = options;
-    const isOwnProgram = () => isOfOwnNodes(options.source());
+    const isOwnProgram = () => traitsOf(options.source()).isReadFromMessages;
     this.#format = { nameOf: createNameLookup(members, history), isOwnProgram };
     this.#playhead = new Playhead(options);
     this.#flights = new FlightFeed(history, this.#format);
@@ -551,7 +549,7 @@ export class PanelSession {
   #smallParts(moment: Moment): SmallParts {
     const { source, guided = (own) => own, runs } = this.#options;
     const members = this.#members(moment);
-    const hasPrints = virtualSeedOf(source().about) !== undefined || isOfOwnNodes(source());
+    const { hasPrints } = traitsOf(source());
     const aids = this.#aids.at(moment, this.#selection);
     const unstored = this.#options.history.clientNotes.findLast(({ kind }) => kind === "notStored");
     return {
@@ -593,7 +591,7 @@ export class PanelSession {
     // The forecast would answer the question.
     if (this.isAsking) return { ...forecast, lines: [] };
     // A log does not show which nodes are up, or all votes that have arrived.
-    if (isLogPlayback(this.#options.source())) return { ...forecast, lines: [] };
+    if (!traitsOf(this.#options.source()).areRolesKnown) return { ...forecast, lines: [] };
     if (!isScriptDriven(this.#options.source())) return forecast;
     // A line with a time rests on a timer, or on a message that the script may never deliver.
     return { ...forecast, lines: forecast.lines.filter(({ at }) => at === null) };

@@ -1,8 +1,8 @@
 import type { History, Moment } from "../../../run/history/index.ts";
 import {
-  isLogPlayback,
   isRunInProgress,
   isWatchOnly,
+  traitsOf,
   type ClockPicture,
   type SourceInfo,
 } from "../../panel/index.ts";
@@ -109,7 +109,7 @@ export class Playhead {
   }
 
   #speedIn(view: Moment["view"]): number {
-    if (isLogPlayback(this.#source())) return this.#speed ?? 1;
+    if (traitsOf(this.#source()).isStepped) return this.#speed ?? 1;
     return this.#speed ?? (this.#source().isObserved ? observedRunSpeed : view.speed);
   }
 
@@ -117,7 +117,7 @@ export class Playhead {
   clock({ view }: Moment): ClockPicture {
     const { seq, time, runs } = this;
     const end = this.isPast ? this.#end : time;
-    const stepped = isLogPlayback(this.#source()) && ({ isStepped: true } as const);
+    const stepped = traitsOf(this.#source()).isStepped && ({ isStepped: true } as const);
     const at = { time, seq, count: this.#history.count, end, ...stepped };
     if (this.#position.kind === "past") {
       const { play } = this.#position;
@@ -196,7 +196,7 @@ export class Playhead {
     const { play } = position;
     const { count } = this.#history;
     const played = realMillis * play.speed;
-    const time = isLogPlayback(this.#source())
+    const time = traitsOf(this.#source()).isStepped
       ? this.#advanceLogTime(position.time, played)
       : position.time + played;
     const seq = this.#history.seqAt(time);

@@ -11,7 +11,7 @@ import {
 import { listLines, type ListLine } from "../print-list.ts";
 import {
   canBeDebugged,
-  isOfOwnNodes,
+  traitsOf,
   type PanelPicture,
   type SourceInfo,
 } from "../../protocol/protocol.ts";
@@ -449,7 +449,7 @@ function emptyText({ prints, source }: PanelPicture, filter: string): string {
     return filter === "" ? "Nothing has happened yet." : "No event matches the filter.";
   }
   if (prints.count === 0) {
-    if (isOfOwnNodes(source)) return "Your nodes have printed nothing.";
+    if (traitsOf(source).isOwnProject) return "Your nodes have printed nothing.";
     return "Nothing was printed. Add a print and run this seed again: the run stays the same.";
   }
   return filter === "" ? "This node printed nothing." : "No print matches the filter.";

@@ -14,7 +14,7 @@ import {
   testerComplaintText,
   unobservedStateNote,
 } from "../../../wording/index.ts";
-import { canBeDebugged, isOfOwnNodes, virtualSeedOf } from "../../protocol/protocol.ts";
+import { canBeDebugged, traitsOf, virtualSeedOf } from "../../protocol/protocol.ts";
 import { debugButton } from "../../drawing/view/debug-button.ts";
 import {
   codeLink,
@@ -155,7 +155,10 @@ const notChecked: FoldOf = (_, { picture: { source } }) => {
     const content = renderOwnNodesSummary(source.summary);
     return { name: "missing", title: "What works", content };
   }
-  const all = [...(source.missing ?? []), ...(isOfOwnNodes(source) ? [unobservedStateNote()] : [])];
+  const all = [
+    ...(source.missing ?? []),
+    ...(traitsOf(source).isReadFromMessages ? [unobservedStateNote()] : []),
+  ];
   if (all.length === 0) return undefined;
   const title = `Not checked (${all.length})`;
   return { name: "missing", title, content: paragraphs([...new Set(all)]) };

@@ -4,12 +4,7 @@ import { causeHeading, diagnosisHeadline, violationTitle } from "../../../wordin
 import { isMomentKept } from "../../cluster/shown-diagnosis.ts";
 import type { PanelAction } from "../../cluster/panel-action.ts";
 import { closeButton } from "../../drawing/view/close-button.ts";
-import {
-  canBeDebugged,
-  hostSupports,
-  isOfOwnNodes,
-  type SourceInfo,
-} from "../../protocol/protocol.ts";
+import { canBeDebugged, hostSupports, traitsOf, type SourceInfo } from "../../protocol/protocol.ts";
 import { diagnosisFolds, type DiagnosisFold } from "./diagnosis-folds.ts";
 import { momentLink, renderSourceLocation, type DiagnosisViewContext } from "./diagnosis-links.ts";
 import { problemLine, rerunButton, testTitle } from "./run-header.ts";
@@ -60,7 +55,7 @@ function titleOf({ test, harm }: Diagnosis, { file, about, group }: SourceInfo):
 
 /** The words after the title. In virtual time, a broken rule has a diagnosis even if the tester passes. */
 function outcomeOf({ test, harm }: Diagnosis, source: SourceInfo): string {
-  if (isOfOwnNodes(source)) return "·";
+  if (traitsOf(source).isOwnProject) return "·";
   if (harm !== undefined) return `· ${violationTitle(harm)}`;
   if (source.file !== undefined) return `· ${test} failed.`;
   return source.verdict?.outcome === "passed" ? "passed, but broke a rule." : "failed.";
@@ -95,7 +90,7 @@ function nextStep({ test, seq, cause }: Diagnosis, { picture }: DiagnosisViewCon
     return step("goToCode", "go-to-file", "Go to Code", { file, line });
   }
   // Only a seed has prints, variables and the debugger.
-  return isOfOwnNodes(picture.source)
+  return traitsOf(picture.source).isOwnProject
     ? step("followAccounts", "output", "Show Node Output")
     : step("findFailure", "search", "Find a Failure in Virtual Time");
 }

@@ -1,12 +1,7 @@
 import { html, nothing, type TemplateResult } from "lit";
 import type { LogIndex } from "../../../../raft/index.ts";
 import { isPersistenceKnown } from "../../cluster/node-status.ts";
-import {
-  isLogPlayback,
-  isOfOwnNodes,
-  type EntryCopy,
-  type SelectionDetail,
-} from "../../protocol/protocol.ts";
+import { traitsOf, type EntryCopy, type SelectionDetail } from "../../protocol/protocol.ts";
 import { forecastBox } from "./forecast.ts";
 import { hint, nodeLink, renderReasons, termChip, type InspectorContext } from "./widgets.ts";
 
@@ -22,7 +17,7 @@ export function renderEntryDetails(
   const { index, term, isCommitUnknown, copies, why } = detail;
   const shown = copies.find(({ entry }) => entry?.term === term);
   // A log shows only some of the copies and commits, so it cannot answer the question.
-  const isLog = isLogPlayback(context.picture.source);
+  const isLog = !traitsOf(context.picture.source).areCopiesKnown;
   const isDisputed = copies.some(({ entry }) => entry !== null && entry.term !== term);
   const name = isDisputed ? `${index} of term ${term}` : index;
   const question =
@@ -70,13 +65,18 @@ function statusOf(
   isCommitUnknown: boolean,
   { picture }: InspectorContext,
 ): unknown {
-  const isLog = isLogPlayback(picture.source);
-  if (entry === null) return html`<span class="muted">${isLog ? "unknown" : "missing"}</span>`;
+  const { areCopiesKnown, isReadFromMessages } = traitsOf(picture.source);
+  if (entry === null)
+    return html`<span class="muted">${areCopiesKnown ? "missing" : "unknown"}</span>`;
   const isUnsaved = !isSaved && isPersistenceKnown(picture);
   return [
-    isCommitted ? "committed" : isLog || isCommitUnknown ? "no commit seen" : "not committed",
+    isCommitted
+      ? "committed"
+      : areCopiesKnown && !isCommitUnknown
+        ? "not committed"
+        : "no commit seen",
     ...(isApplied ? ["applied"] : []),
-    ...(isUp || isUnsaved || isLog || isOfOwnNodes(picture.source) ? [] : ["on disk"]),
+    ...(isUp || isUnsaved || !areCopiesKnown || isReadFromMessages ? [] : ["on disk"]),
     ...(isUnsaved ? ["not durable"] : []),
   ].join(", ");
 }
@@ -86,7 +86,7 @@ export function renderCompactedEntry(
   index: LogIndex,
   { picture }: InspectorContext,
 ): TemplateResult {
-  const text = isOfOwnNodes(picture.source)
+  const text = traitsOf(picture.source).isReadFromMessages
     ? "No message has shown it. It may be in a snapshot, or from an earlier run."
     : "It is committed. A snapshot has replaced it, so its command is no longer known.";
   return html`<h2>${`Entry ${index}`}</h2>

@@ -1,6 +1,6 @@
 import { html, nothing, type TemplateResult } from "lit";
 import { formatSourceLocation } from "../../../wording/index.ts";
-import { isOfOwnNodes, type FindingLine } from "../../protocol/protocol.ts";
+import { traitsOf, type FindingLine } from "../../protocol/protocol.ts";
 import { paperSectionBadge } from "../../drawing/view/paper-section-badge.ts";
 import { actionButtons, goToCodeAction, hint, type InspectorContext } from "./widgets.ts";
 
@@ -29,7 +29,7 @@ function findingItem(
   const { check, text, details, section, seq, because, isHint = false, method, location } = finding;
   // Only the handlers of a lab in Go can be looked up.
   const handler =
-    method === undefined || isOfOwnNodes(context.picture.source) ? undefined : { method };
+    method === undefined || traitsOf(context.picture.source).isOwnProject ? undefined : { method };
   const code = location === undefined ? handler : { file: location.file, line: location.line };
   const go = () => {
     select({ kind: "finding", seq, check });

@@ -1,7 +1,7 @@
 import { html, nothing, type TemplateResult } from "lit";
 import { momentTime } from "../../cluster/moment-time.ts";
 import { formatMessageStatus } from "../model.ts";
-import { canBeDebugged, isOfOwnNodes, type SelectionDetail } from "../../protocol/protocol.ts";
+import { canBeDebugged, traitsOf, type SelectionDetail } from "../../protocol/protocol.ts";
 import {
   actionButtons,
   goToCodeAction,
@@ -23,7 +23,7 @@ export function renderMessageDetails(
   const { picture } = context;
   if (detail === null) return hint("Select a message on the ring to see its fields.");
   const { flight, fields, original, effects, whySent, reply } = detail;
-  const own = isOfOwnNodes(picture.source) ? original : undefined;
+  const own = traitsOf(picture.source).isOwnProject ? original : undefined;
   const paperTitle = own === undefined ? "Fields, as named in Figure 2" : `Read as ${flight.kind}`;
   return html`<h2>${own?.method ?? flight.kind} ${termChip(flight.term)}</h2>
     <p class="lead">
@@ -82,7 +82,7 @@ function originalPart(
   const { picture } = context;
   const debug = { command: "debugMoment", icon: "debug-alt", isEnabled: true } as const;
   const debugging = canBeDebugged(picture.source) ? [{ ...debug, text: "Debug This Moment" }] : [];
-  const head = isOfOwnNodes(picture.source)
+  const head = traitsOf(picture.source).isOwnProject
     ? html`<h3>Fields</h3>`
     : html`${actionButtons([goToCodeAction(), ...debugging], { message }, context)}
         <h3 class="mono">${method}</h3>`;

@@ -3,12 +3,7 @@ import { unreachable } from "../../../../raft/index.ts";
 import { withFullStop } from "../../../wording/index.ts";
 import { linkLabel } from "../../cluster/link-status.ts";
 import { isStaleLeader, nodeLabel } from "../../cluster/node-status.ts";
-import {
-  isLogPlayback,
-  type Could,
-  type NodePicture,
-  type Selection,
-} from "../../protocol/protocol.ts";
+import { traitsOf, type Could, type NodePicture, type Selection } from "../../protocol/protocol.ts";
 import { formatMessageStatus } from "../model.ts";
 import type { InspectorContext } from "./widgets.ts";
 import { withCould } from "../../drawing/view/could.ts";
@@ -38,7 +33,7 @@ function hasReasons(
   if (detail?.kind !== kind) return false;
   if (detail.kind === "node") return (detail.whyRole ?? detail.causes) !== undefined;
   if (detail.kind === "message") return detail.whySent.length + detail.effects.length > 0;
-  return !isLogPlayback(source);
+  return traitsOf(source).areCopiesKnown;
 }
 
 type Lines = readonly [name: string, text: string, second?: string, could?: Could | undefined];
@@ -55,7 +50,7 @@ function linesOf(selection: Selection, context: InspectorContext): Lines {
       const name = `Entry ${selection.index}:`;
       if (detail?.kind !== "entry") return [name, "no log shows it now."];
       // The first sentence says which nodes hold the entry, as the logs do. The second one says what follows.
-      const [first, second = first] = isLogPlayback(picture.source) ? [] : detail.why;
+      const [first, second = first] = traitsOf(picture.source).areCopiesKnown ? detail.why : [];
       return [name, second?.text ?? `term ${detail.term}`, "", second?.could];
     }
     case "message": {

@@ -1,7 +1,7 @@
 import { commitBrackets, type Bracket } from "../brackets.ts";
 import {
-  isLogPlayback,
   isWatchOnly,
+  traitsOf,
   type ComparedEntry,
   type NodeEntry,
   type PanelPicture,
@@ -135,7 +135,7 @@ class BracketMark {
 
 /** What stands above empty logs, longest form first. */
 function emptyTexts(source: SourceInfo): readonly string[] {
-  if (isLogPlayback(source))
+  if (!traitsOf(source).areCopiesKnown)
     return ["Each value is the last one logged up to this moment.", "As last logged"];
   const empty = "The logs are empty.";
   return isWatchOnly(source)

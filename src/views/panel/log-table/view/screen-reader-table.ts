@@ -1,7 +1,7 @@
 import { formatCellKind, stateMachineValueTexts } from "../labels.ts";
 import { isEmptyCell, type LogTableCell, type LogTableModel, type LogTableRow } from "../model.ts";
 import { isTermKnown, shownRoleText } from "../../cluster/node-status.ts";
-import { isLogPlayback, type PanelPicture } from "../../protocol/protocol.ts";
+import { traitsOf, type PanelPicture } from "../../protocol/protocol.ts";
 import { html } from "../../drawing/view/html.ts";
 
 /** The table has columns for only this many of the last indexes. */
@@ -37,12 +37,12 @@ export class ScreenReaderTable {
       ...row.cells.slice(-maxColumns).map((cell) => cellText(cell, row)),
       ...(hasValues ? [stateText(row)] : []),
     ]);
-    const isLog = isLogPlayback(picture.source);
+    const { areCopiesKnown } = traitsOf(picture.source);
     const copies = [
-      isLog ? "Copies seen" : `Copies of ${model.count}`,
+      areCopiesKnown ? `Copies of ${model.count}` : "Copies seen",
       "",
       "",
-      isLog ? "" : String(model.commitIndex),
+      areCopiesKnown ? String(model.commitIndex) : "",
       ...columns.map((column) => String(column.copies)),
       ...(hasValues ? [""] : []),
     ];

@@ -1,8 +1,8 @@
 import { lessonParts } from "../../lesson-parts.ts";
-import { downLegendText, maxLabelledNodes } from "../../cluster/node-status.ts";
+import { maxLabelledNodes } from "../../cluster/node-status.ts";
 import { isInheritedTerm } from "../../log-table/model.ts";
 import type { PanelModel } from "../../model.ts";
-import { isLogPlayback, noOpCommand, type PanelPicture } from "../../protocol/protocol.ts";
+import { noOpCommand, traitsOf, type PanelPicture } from "../../protocol/protocol.ts";
 import { html } from "../../drawing/view/html.ts";
 import { arc, checkMarkPath, circle, NodeIcon, type NodeLook } from "../../drawing/view/shapes.ts";
 import { move, svg } from "../../drawing/view/svg.ts";
@@ -34,13 +34,14 @@ export class LegendView implements View {
     const lesson = lessonParts({ picture, showsDetails });
     const { hasRing, hasLogs, isPaper = false } = this.parts;
     const { source } = picture;
-    const hasMessages = hasRing && !isLogPlayback(source) && lesson?.hasMessages !== false;
+    const hasMessages =
+      hasRing && traitsOf(source).areMessagesKnown && lesson?.hasMessages !== false;
     const hasTimers = hasRing && !source.isObserved && lesson?.hasTimers !== false;
     const items = [
       ...(hasRing ? nodes(picture) : []),
       ...(hasMessages ? [heartbeat()] : []),
       ...(hasTimers ? [timer()] : []),
-      ...(hasLogs && !isLogPlayback(source) && lesson === undefined
+      ...(hasLogs && traitsOf(source).areCopiesKnown && lesson === undefined
         ? entries(picture, isPaper)
         : []),
       ...(hasRing && (hasLogs ? mayHaveTicks(picture) : hasTick(picture)) ? [knownCommit()] : []),
@@ -126,13 +127,13 @@ function nodes({ source, nodes: all }: PanelPicture): readonly LegendItem[] {
     item("follower", {}),
     item("candidate", { role: "candidate" }),
     item("leader", { role: "leader" }),
-    item(downLegendText(source), { isDown: true }),
+    item(traitsOf(source).downWord, { isDown: true }),
   ];
   const doubt = (text: string, isHearsay: boolean) =>
     item(text, { logged: { hasRole: isHearsay, isHearsay } });
   return [
     ...(all.length > maxLabelledNodes ? roles : []),
-    ...(isLogPlayback(source) ? [doubt("role unknown", false)] : []),
+    ...(traitsOf(source).areRolesKnown ? [] : [doubt("role unknown", false)]),
     ...(all.some(({ logged }) => logged?.isHearsay === true)
       ? [doubt("known only from other nodes' lines", true)]
       : []),

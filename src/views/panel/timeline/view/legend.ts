@@ -1,5 +1,5 @@
 import type { PanelModel } from "../../model.ts";
-import { isLogPlayback, type MarkPictureKind, type PanelPicture } from "../../protocol/protocol.ts";
+import { traitsOf, type MarkPictureKind, type PanelPicture } from "../../protocol/protocol.ts";
 import { isLostFlight } from "../../ring/message-position.ts";
 import { branchMarks } from "../marks.ts";
 import { html } from "../../drawing/view/html.ts";
@@ -28,7 +28,7 @@ export class TimelineLegend implements View {
     if (hasSameMarks && hasLost === drawn.hasLost) return;
     this.#drawn = { marks: timeline.marks, runs, printMarks, hasLost };
     const kinds = new Set([...timeline.marks, ...branchMarks(runs)].map(({ kind }) => kind));
-    const shown = meanings(isLogPlayback(picture.source))
+    const shown = meanings(traitsOf(picture.source).downWord === "stopped")
       .filter(([kind]) => kinds.has(kind))
       .map(([kind, text]): Meaning => [markIcon(kind), text]);
     if (picture.source.logSummary?.ends?.some(({ from, to }) => from < to) === true)
@@ -43,14 +43,14 @@ export class TimelineLegend implements View {
   }
 }
 
-function meanings(isLog: boolean): readonly (readonly [MarkPictureKind, string])[] {
+function meanings(areStops: boolean): readonly (readonly [MarkPictureKind, string])[] {
   return [
     ["election", "election"],
     ["leader", "new leader"],
     ["submit", "submit"],
     ["commit", "commit"],
-    ["crash", isLog ? "stop" : "crash"],
-    ["restart", isLog ? "start" : "restart"],
+    ["crash", areStops ? "stop" : "crash"],
+    ["restart", areStops ? "start" : "restart"],
     ["cut", "network fault"],
     ["heal", "healed"],
     ["branch", "branch"],

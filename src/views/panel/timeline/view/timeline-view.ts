@@ -1,7 +1,7 @@
 import type { PanelModel } from "../../model.ts";
 import {
-  isLogPlayback,
   isRunInProgress,
+  traitsOf,
   type ClockPicture,
   type PanelPicture,
 } from "../../protocol/protocol.ts";
@@ -117,11 +117,12 @@ export class TimelineView implements View {
     this.#last = { model, time };
     const shown = this.#input.timeAt(picture) ?? time;
     const whole = wholeSpan(picture.timeline, picture);
-    const isLog = isLogPlayback(picture.source);
-    if (model.run !== this.#shownRun && (isLog || this.#zoom?.isUnlimited === true))
+    const { isStepped } = traitsOf(picture.source);
+    if (model.run !== this.#shownRun && (isStepped || this.#zoom?.isUnlimited === true))
       this.#zoom = null;
     this.#shownRun = model.run;
-    const old = this.#zoom ?? (isLog ? wholeRunZoom : initialZoom(picture.timing.heartbeatMillis));
+    const old =
+      this.#zoom ?? (isStepped ? wholeRunZoom : initialZoom(picture.timing.heartbeatMillis));
     const clock = { position: picture.clock.position, time: shown };
     const before = this.#clock === null ? old : resumeFollowingPlayhead(old, this.#clock, clock);
     this.#clock = clock;

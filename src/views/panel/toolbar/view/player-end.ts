@@ -1,6 +1,6 @@
 import { html, nothing, type TemplateResult } from "lit";
 import type { Send } from "../../drawing/view/view.ts";
-import { isRunInProgress, type PanelPicture } from "../../protocol/protocol.ts";
+import { isRunInProgress, traitsOf, type PanelPicture } from "../../protocol/protocol.ts";
 import { breakpoints } from "../../drawing/sizes.ts";
 import { branchBreakpoints, hasWayBackInPlayer, isBranchShown } from "../toolbar-layout.ts";
 import type { Tool } from "../toolbar-tools.ts";
@@ -20,7 +20,7 @@ export function playerEnd(picture: PanelPicture, options: PlayerEndOptions): Tem
   const { source } = picture;
   const { goLive, width, run, send } = options;
   const isBranch = isBranchShown(picture);
-  const isSimulated = source.about?.kind === "simulation";
+  const { isSimulated } = traitsOf(source);
   const isLive = !isSimulated && isRunInProgress(source);
   const word = source.state === "paused" ? "paused" : isLive ? "live" : undefined;
   const state = html`<span class="run-state">

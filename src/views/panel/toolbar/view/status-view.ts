@@ -1,9 +1,8 @@
 import { html as template, nothing, render, type TemplateResult } from "lit";
 import type { PanelModel } from "../../model.ts";
 import {
-  isLogPlayback,
-  isOfOwnNodes,
   isRunInProgress,
+  traitsOf,
   type Could,
   type FindingLine,
   type PanelPicture,
@@ -236,23 +235,24 @@ function chip(icon: string, text: string, look = "chip"): TemplateResult {
 
 /** Says that there is no finding. That is no good news while no node is known to have a term. */
 function quietChip({ source, nodes }: PanelPicture): TemplateResult {
-  if (isOfOwnNodes(source) && nodes.every(({ currentTerm }) => currentTerm === 0)) {
+  if (traitsOf(source).isReadFromMessages && nodes.every(({ currentTerm }) => currentTerm === 0)) {
     return chip("question", "nothing to check yet");
   }
   // A guessed reading that fails its test shows no node.
-  if (isLogPlayback(source) && nodes.length === 0) return chip("question", "nothing known");
+  if (!traitsOf(source).areRolesKnown && nodes.length === 0)
+    return chip("question", "nothing known");
   // The run says nothing about the files, which another program may have changed.
   if (hasNodeFiles(source)) return chip("check", "no rule broken", "chip is-quiet");
   // The result above may warn of something that breaks no rule.
   return chip(
     "check",
-    isLogPlayback(source) ? "no broken rule seen" : "no findings",
+    traitsOf(source).areRolesKnown ? "no findings" : "no broken rule seen",
     "chip is-quiet",
   );
 }
 
 function sourceChip(source: PanelPicture["source"]): TemplateResult {
-  if (isLogPlayback(source)) return chip("output", "From logs");
+  if (source.about?.kind === "logs") return chip("output", "From logs");
   if (source.file !== undefined) return chip("archive", "Saved run");
   if (!source.isObserved) return chip("beaker", "Simulated");
   return isRunInProgress(source) ? chip("record", "Recording") : chip("archive", "Recorded");

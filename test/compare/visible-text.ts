@@ -1,5 +1,5 @@
+import { decodeHTML } from "entities/decode";
 import {
-  decodeHtmlEntities,
   htmlTokens,
   type OpeningTag,
 } from "../../src/features/teaching/report/page/html-tokens.ts";
@@ -34,7 +34,7 @@ function textIn(markup: string): string {
         hidden.depth += token.kind === "open" ? 1 : -1;
       if (hidden.depth === 0) hidden = undefined;
     } else if (token.kind === "text") {
-      text += decodeHtmlEntities(markup.slice(token.start, token.end).replaceAll("\n", " "));
+      text += decodeHTML(markup.slice(token.start, token.end).replaceAll("\n", " "));
     } else if (token.kind === "open" && isUnseen(token)) {
       hidden = { name: token.name, depth: 1 };
     } else if (token.kind === "open" && token.name === "img") {

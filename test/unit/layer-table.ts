@@ -91,7 +91,7 @@ const mainLayers: readonly Layer[] = [
       "sources/scenario",
       "sources/settings",
     ],
-    packages: ["@streamparser/json", "csv-parse", "yauzl", "valibot"],
+    packages: ["@streamparser/json", "csv-parse", "modern-tar", "yauzl", "valibot"],
   },
   {
     folder: "sources/saved",
@@ -302,7 +302,7 @@ const featureLayers: readonly Layer[] = [
       "sources/simulator",
       "sources/settings",
     ],
-    packages: ["node", "valibot", "protobufjs", "yaml"],
+    packages: ["node", "valibot", "htmlparser2", "protobufjs", "yaml"],
   },
   {
     folder: "features/own-nodes/wording",
@@ -463,6 +463,7 @@ const featureLayers: readonly Layer[] = [
       "features/teaching/puzzles",
       "features/teaching/questions",
     ],
+    packages: ["entities", "htmlparser2"],
   },
   {
     folder: "features/teaching/marking",

@@ -148,22 +148,6 @@ test("a node is called by its archive, without the ending", async (t) => {
 const ofN2 = vaultLogOf("n2");
 const rareForms: Readonly<Record<string, readonly TarEntry[]>> = {
   "a sparse file of GNU tar": [{ name: "n2.log", type: "S", content: ofN2 }],
-  "a sparse file of GNU tar with many holes": [
-    {
-      name: "n2.log",
-      type: "S",
-      patches: { 482: "\u0001" },
-      saidBytes: ofN2.length,
-      content: "00000200000".padEnd(512, "\0") + ofN2,
-    },
-  ],
-  "a sparse file of bsdtar": [
-    { name: "PaxHeader", type: "x", content: "22 GNU.sparse.major=1\n26 GNU.sparse.name=n2.log\n" },
-    {
-      name: "GNUSparseFile.0/n2.log",
-      content: `80\n${"65536\n10\n".repeat(80)}`.padEnd(1024, "\0") + ofN2,
-    },
-  ],
   "a size as GNU tar writes it from 8 GB on": [
     {
       name: "n2.log",
@@ -184,6 +168,35 @@ for (const [form, entries] of Object.entries(rareForms)) {
     assert.match(printed, wholeCluster);
     assert.match(printed, /b\.tar\/n2\.log:3\b/);
     assert.doesNotMatch(printed, /information/);
+  });
+}
+
+const unreadForms: Readonly<Record<string, readonly TarEntry[]>> = {
+  "a sparse file of GNU tar with many holes": [
+    {
+      name: "n2.log",
+      type: "S",
+      patches: { 482: "\u0001" },
+      saidBytes: ofN2.length,
+      content: "00000200000".padEnd(512, "\0") + ofN2,
+    },
+  ],
+  "a sparse file of bsdtar": [
+    { name: "PaxHeader", type: "x", content: "22 GNU.sparse.major=1\n26 GNU.sparse.name=n2.log\n" },
+    {
+      name: "GNUSparseFile.0/n2.log",
+      content: `80\n${"65536\n10\n".repeat(80)}`.padEnd(1024, "\0") + ofN2,
+    },
+  ],
+};
+
+for (const [form, entries] of Object.entries(unreadForms)) {
+  test(`${form} is said to be unread, and the files before it count`, async (t) => {
+    const tar = createTar([...logs.filter(({ name }) => name !== "n2.log"), ...entries]);
+    const { printed, code } = await runCommandOnFiles(t, { "b.tar": tar }, "check", "b.tar");
+    assert.match(printed, /^b\.tar\S* information unreadable .*(?:damaged|Unpack it first)/m);
+    assert.match(printed, /Read [23] logs/);
+    assert.equal(code, 3);
   });
 }
 

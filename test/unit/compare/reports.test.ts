@@ -32,7 +32,7 @@ for (const [name, html, expected] of cases)
   test(name, () => assert.equal(visibleText(html), expected));
 
 test("a page that cannot be read whole is an error", () => {
-  assert.throws(() => visibleText("<p>a</p>".repeat(60_000)), /too many tags/);
+  assert.throws(() => visibleText("<p>a</p>".repeat(160_000)), /too many tags/);
   assert.throws(() => visibleText('<img src="a.png">'), /not an embedded SVG/);
 });
 

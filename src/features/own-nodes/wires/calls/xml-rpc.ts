@@ -1,3 +1,5 @@
+import { Parser } from "htmlparser2";
+
 export interface XmlRpcMessage {
   /** Missing in a reply. */
   readonly method: string | undefined;
@@ -13,13 +15,6 @@ interface Element {
 }
 
 const depthLimit = 80;
-const entities: Readonly<Record<string, string>> = {
-  lt: "<",
-  gt: ">",
-  amp: "&",
-  quot: '"',
-  apos: "'",
-};
 
 /** Reads a call or a reply of XML-RPC, which Python's standard library has. Undefined for any other text. */
 export function readXmlRpc(text: string): XmlRpcMessage | undefined {
@@ -64,24 +59,23 @@ function escapedXml(text: string): string {
 function elementsIn(text: string): Element | undefined {
   const document: Element = { tag: "", text: "", children: [] };
   const open = [document];
-  for (const piece of text.split("<").slice(1)) {
-    const end = piece.indexOf(">");
-    const parent = open.at(-1);
-    if (end === -1 || parent === undefined || open.length > depthLimit) return undefined;
-    const tag = piece.slice(0, end);
-    if (tag.startsWith("/")) open.pop();
-    else if (tag.endsWith("/"))
-      parent.children.push({ tag: tag.slice(0, -1), text: "", children: [] });
-    else if (!tag.startsWith("?")) {
-      const inner = piece
-        .slice(end + 1)
-        .replaceAll(/&([a-z]{2,4});/g, (all, name: string) => entities[name] ?? all);
-      const element = { tag, text: inner, children: [] };
-      parent.children.push(element);
-      open.push(element);
-    }
-  }
-  return document.children[0];
+  const parser = new Parser(
+    {
+      onopentagname(tag) {
+        const element = { tag, text: "", children: [] };
+        open.at(-1)?.children.push(element);
+        if (open.push(element) > depthLimit) parser.pause();
+      },
+      ontext(piece) {
+        (open.at(-1) ?? document).text += piece;
+      },
+      onclosetag: () => void open.pop(),
+    },
+    { xmlMode: true },
+  );
+  parser.write(text);
+  // An element is still open if the text is cut off, or too deep.
+  return open.length === 1 ? document.children[0] : undefined;
 }
 
 function childOf(element: Element | undefined, tag: string): Element | undefined {

@@ -1,5 +1,6 @@
+import { decodeHTML } from "entities/decode";
 import { escapeHtmlText, escapeStudentInput } from "./escape-html.ts";
-import { decodeHtmlEntities, hasClass, htmlTokens, type HtmlToken } from "./html-tokens.ts";
+import { hasClass, htmlTokens, type HtmlToken } from "./html-tokens.ts";
 
 /** What a student has typed into a report. */
 export interface StudentInput {
@@ -93,7 +94,7 @@ export function fieldsIn(html: string, tokens = htmlTokens(html)): readonly Repo
     if (!isField(token)) continue;
     const last = endOfField(tokens, at);
     const inside = tokens.slice(at + 1, last);
-    const label = decodeHtmlEntities(token.attributes.get("aria-label") ?? "");
+    const label = decodeHTML(token.attributes.get("aria-label") ?? "");
     const repeats = counts.get(label) ?? 0;
     if (list !== undefined) counts.set(label, repeats + 1);
     const [cluster] = inside.flatMap((each) =>
@@ -104,7 +105,7 @@ export function fieldsIn(html: string, tokens = htmlTokens(html)): readonly Repo
       label,
       repeats,
       text: textOf(inside, html),
-      ...(cluster !== undefined && { cluster: decodeHtmlEntities(cluster) }),
+      ...(cluster !== undefined && { cluster: decodeHTML(cluster) }),
       pictures: inside
         .filter((each) => each.kind === "open" && each.name === "img")
         .map(({ start, end }) => html.slice(start, end)),
@@ -143,7 +144,7 @@ const blocks = new Set(["div", "p", "li", "tr", "pre", "blockquote", "h1", "h2",
 function textOf(tokens: readonly HtmlToken[], html: string): string {
   const pieces: string[] = [];
   for (const token of tokens) {
-    if (token.kind === "text") pieces.push(decodeHtmlEntities(html.slice(token.start, token.end)));
+    if (token.kind === "text") pieces.push(decodeHTML(html.slice(token.start, token.end)));
     else if (token.name === "br") pieces.push("\n");
     else if (blocks.has(token.name) && pieces.at(-1)?.endsWith("\n") === false) pieces.push("\n");
   }

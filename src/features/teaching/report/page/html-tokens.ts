@@ -1,3 +1,5 @@
+import { Parser } from "htmlparser2";
+
 /** A piece of an HTML text. `start` and `end` are its offsets there. */
 export type HtmlToken = { readonly start: number; readonly end: number } & (
   | { readonly kind: "text" }
@@ -12,84 +14,52 @@ export interface OpeningTag {
   readonly attributes: ReadonlyMap<string, string>;
 }
 
-/** A report has a few thousand tags. A page with more than this is not read to its end. */
-const maxTokens = 200_000;
+/** A report has some thousand tags, attributes and texts. A page with more than this is not read to its end. */
+const maxPieces = 300_000;
 
-/** What these elements contain is no markup, and no text of the page. */
-const rawElements = new Map([
-  ["script", /<\/script/gi],
-  ["style", /<\/style/gi],
-]);
+/** What these elements contain is no text of the page. */
+const rawElements = new Set(["script", "style"]);
 
 /**
- * Splits HTML into tags and text, in time that grows only with its length. Comments, scripts and styles are
- * skipped. A browser may read broken HTML in another way, so never show the original because its tokens look
- * harmless.
+ * Splits HTML into the tags that it really has, and text. Comments, scripts and styles are skipped. A browser may
+ * read broken HTML in another way, so never show the original because its tokens look harmless.
  */
 export function htmlTokens(html: string): readonly HtmlToken[] {
   const tokens: HtmlToken[] = [];
-  const starts = /<(?:!--|[!?]|(\/?)([a-z][a-z\d-]{0,40}))/gi;
-  let at = 0;
-  for (let count = 0; at < html.length && count < maxTokens; count += 2) {
-    starts.lastIndex = at;
-    const found = starts.exec(html);
-    const start = found?.index ?? html.length;
-    if (start > at) tokens.push({ kind: "text", start: at, end: start });
-    if (found === null) break;
-    const [whole, slash, tagName] = found;
-    if (tagName === undefined) {
-      at = after(whole === "<!--" ? "-->" : ">", html, starts.lastIndex);
-      continue;
-    }
-    const name = tagName.toLowerCase();
-    const { attributes, end } = restOfTag(html, starts.lastIndex);
-    at = end;
-    if (slash === "/") tokens.push({ kind: "close", name, start, end });
-    else tokens.push({ kind: "open", name, attributes, start, end });
-    const closing = slash === "/" ? undefined : rawElements.get(name);
-    if (closing === undefined) continue;
-    closing.lastIndex = end;
-    at = closing.exec(html)?.index ?? html.length;
-  }
+  let pieces = 0;
+  const count = () => void (++pieces === maxPieces && parser.pause());
+  const parser = new Parser(
+    {
+      onattribute: count,
+      oncomment: count,
+      onopentag(name, given, isImplied) {
+        count();
+        if (isImplied) return;
+        const [start, end] = [parser.startIndex, parser.endIndex + 1];
+        tokens.push({ kind: "open", name, attributes: new Map(Object.entries(given)), start, end });
+      },
+      onclosetag(name, isImplied) {
+        if (isImplied) return;
+        // The parser stops at the end of the name, and a formatter may break the line there.
+        const end = html.indexOf(">", parser.endIndex) + 1 || html.length;
+        tokens.push({ kind: "close", name, start: parser.startIndex, end });
+      },
+      ontext() {
+        count();
+        const last = tokens.at(-1);
+        if (last?.kind === "open" && rawElements.has(last.name)) return;
+        // A text with `<` comes in pieces.
+        const first = last?.kind === "text" && last.end === parser.startIndex ? tokens.pop() : null;
+        const start = first?.start ?? parser.startIndex;
+        tokens.push({ kind: "text", start, end: parser.endIndex + 1 });
+      },
+    },
+    { decodeEntities: false, openImpliesClose: false, detachStrings: false },
+  );
+  parser.end(html);
   return tokens;
-}
-
-function after(mark: string, html: string, from: number): number {
-  const at = html.indexOf(mark, from);
-  return at === -1 ? html.length : at + mark.length;
-}
-
-const maxAttributes = 32;
-
-function restOfTag(html: string, from: number) {
-  const attributes = new Map<string, string>();
-  const next = /[\s/]*([^\s/>=]+)(?:\s{0,9}=\s{0,9}(?:"([^"]*)"|'([^']*)'|([^\s>]*)))?/y;
-  let at = from;
-  for (let count = 0; count < maxAttributes; count++) {
-    next.lastIndex = at;
-    const found = next.exec(html);
-    if (found === null) break;
-    const [, name = "", double, single, bare] = found;
-    attributes.set(name.toLowerCase(), double ?? single ?? bare ?? "");
-    at = next.lastIndex;
-  }
-  return { attributes, end: after(">", html, at) };
 }
 
 export function hasClass({ attributes }: OpeningTag, name: string): boolean {
   return attributes.get("class")?.split(/\s/, 20).includes(name) ?? false;
-}
-
-/** The references that browsers write when they save a page. */
-const named = new Map(
-  Object.entries({ amp: "&", lt: "<", gt: ">", quot: '"', apos: "'", nbsp: "\u00a0" }),
-);
-
-/** Replaces character references by their characters. Unknown ones stay as they are. */
-export function decodeHtmlEntities(html: string): string {
-  return html.replace(/&(?:#(\d{1,7}|x[\da-f]{1,6})|([a-z]{2,4}));/gi, (whole, number, name) => {
-    if (number === undefined) return named.get(name) ?? whole;
-    const code = Number(`0${number}`);
-    return code <= 0x10ffff ? String.fromCodePoint(code) : whole;
-  });
 }

@@ -1,6 +1,7 @@
+import { decodeHTML } from "entities/decode";
 import { isField } from "./fields.ts";
 import { escapeHtmlText } from "./escape-html.ts";
-import { decodeHtmlEntities, htmlTokens, type HtmlToken, type OpeningTag } from "./html-tokens.ts";
+import { htmlTokens, type HtmlToken, type OpeningTag } from "./html-tokens.ts";
 import { pageHtml } from "./page-html.ts";
 
 // A report may come from anybody. We never show its HTML: we write new HTML from its tokens, with only the
@@ -61,7 +62,7 @@ export function extractReportSummary(html: string, tokens = htmlTokens(html)): s
 
 function textAfter(at: number, html: string, tokens: readonly HtmlToken[]): string {
   const text = at === -1 ? undefined : tokens[at + 1];
-  return text?.kind === "text" ? decodeHtmlEntities(html.slice(text.start, text.end)).trim() : "";
+  return text?.kind === "text" ? decodeHTML(html.slice(text.start, text.end)).trim() : "";
 }
 
 /** Whether the text after this token is no part of the visible page. */
@@ -75,7 +76,7 @@ function openingHtml({ name, attributes: given }: OpeningTag, field: number | nu
       attributes.has(attribute) ||
       (attribute === "tabindex" && value === "0") ||
       (attribute === "src" && name === "img" && embeddedPicture.test(value));
-    return isKept ? [` ${attribute}="${escapeHtmlText(decodeHtmlEntities(value))}"`] : [];
+    return isKept ? [` ${attribute}="${escapeHtmlText(decodeHTML(value))}"`] : [];
   });
   return `<${name}${kept.join("")}${field === null ? "" : ` data-field="${field}"`}>`;
 }

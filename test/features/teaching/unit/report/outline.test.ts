@@ -250,6 +250,10 @@ test("without its appendix, a report keeps the answers to earlier questions", ()
   ]);
 });
 
+test("an appendix is left out whole, also if a formatter has broken its closing tag", () => {
+  assert.equal(withoutAppendix('a<div class="appendix"><div>b</div\n></div\n>c'), "ac");
+});
+
 test("a report of an older release has no appendix to leave out", () => {
   assert.equal(withoutAppendix(releasedReport), releasedReport);
 });

@@ -412,6 +412,7 @@ test("a reply with a status of failure is a reply only if it may be Raft's", asy
     [200, "[true, 2]", [true, 2]],
     [200, "False\n", false],
     [200, xml("<params><param><value><boolean>0</boolean></value></param></params>"), false],
+    [200, xml("<params><param><value>&#233;<![CDATA[<a>]]></value></param></params>"), "é<a>"],
     [200, xml("<fault><value>oops</value></fault>"), undefined],
     [500, '{"term":3}', { term: 3, httpStatus: 500 }],
     [403, "no", { body: "no", httpStatus: 403 }],

@@ -34,6 +34,5 @@ export { isStartEntry, startEntry } from "./start-entry.ts";
 export { isSubmitted, submittedCount } from "./submitted-entries.ts";
 export { typedCommand } from "./typed-command.ts";
 export { shortened, valueText } from "./value-text.ts";
-export { encodingOf, textOfBytes, textOfUserFile, type Encoding } from "./text-of-bytes.ts";
 export { counted } from "./counted.ts";
 export { storyFolderName } from "./cluster.ts";

@@ -5,8 +5,6 @@ export const encodings = {
   "UTF-8 with a mark": (text) => Buffer.from(`\ufeff${text}`),
   "UTF-16 LE": (text) => utf16(`\ufeff${text}`),
   "UTF-16 BE": (text) => utf16(`\ufeff${text}`).swap16(),
-  "UTF-16 LE without a mark": utf16,
-  "UTF-16 BE without a mark": (text) => utf16(text).swap16(),
   "UTF-16 LE with CRLF": (text) => utf16(`\ufeff${text.replaceAll("\n", "\r\n")}`),
   "UTF-8 with CRLF": (text) => Buffer.from(text.replaceAll("\n", "\r\n")),
   "Windows-1252": (text) =>

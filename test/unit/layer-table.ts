@@ -15,8 +15,9 @@ const core = ["raft", "trace", "cluster"];
 const mainLayers: readonly Layer[] = [
   {
     folder: "platform",
-    job: "files, threads, time slices, sleep, maps and binary search",
+    job: "files, decoding, threads, time slices, sleep, maps and binary search",
     imports: [],
+    packages: ["@exodus/bytes"],
   },
   { folder: "raft", job: "the algorithm", imports: [] },
   {

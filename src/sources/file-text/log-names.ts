@@ -1,4 +1,4 @@
-import { encodingOf } from "../../cluster/index.ts";
+import { encodingOf } from "../../platform/index.ts";
 import { isNamedAfterAddress } from "./file-kind.ts";
 import { mayNameNode } from "./log-groups.ts";
 import { isHidden } from "./original-name.ts";

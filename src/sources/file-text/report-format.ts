@@ -1,4 +1,4 @@
-import { encodingOf } from "../../cluster/index.ts";
+import { textOfBytes } from "../../platform/index.ts";
 
 /** How a lab report was saved. `mhtml` is what a browser writes when it saves a page as one file. */
 export type SavedReportFormat = "html" | "mhtml" | "markdown" | "text";
@@ -53,7 +53,7 @@ function hasAny(text: string, signs: readonly string[]): boolean {
 
 function startText(content: Uint8Array | string): string {
   if (typeof content === "string") return content.slice(0, formatDetectionBytes);
-  return new TextDecoder(encodingOf(content)).decode(content.subarray(0, formatDetectionBytes));
+  return textOfBytes(content.subarray(0, formatDetectionBytes));
 }
 
 /** Decodes quoted-printable (RFC 2045) to one character for each byte. */

@@ -1,6 +1,7 @@
 import { join } from "node:path";
 import * as v from "valibot";
-import { memberLimit, textOfBytes, type Member } from "../../cluster/index.ts";
+import { memberLimit, type Member } from "../../cluster/index.ts";
+import { textOfBytes } from "../../platform/index.ts";
 import type { NodeId } from "../../raft/index.ts";
 import {
   errorText,

@@ -10,7 +10,7 @@ export interface ParsedSettings {
   readonly mistakes: readonly SettingMistake[];
 }
 
-/** Parses JSON that may have comments and trailing commas. `textOfUserFile` makes the text from a file's bytes. */
+/** Parses JSON that may have comments and trailing commas. `strictTextOfBytes` makes the text from a file's bytes. */
 export function parseSettings(text: string): ParsedSettings {
   const errors: ParseError[] = [];
   const mistakes: SettingMistake[] = [];

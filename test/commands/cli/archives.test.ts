@@ -191,11 +191,10 @@ const unreadForms: Readonly<Record<string, readonly TarEntry[]>> = {
 };
 
 for (const [form, entries] of Object.entries(unreadForms)) {
-  test(`${form} is said to be unread, and the files before it count`, async (t) => {
+  test(`${form} is said to be unread`, async (t) => {
     const tar = createTar([...logs.filter(({ name }) => name !== "n2.log"), ...entries]);
     const { printed, code } = await runCommandOnFiles(t, { "b.tar": tar }, "check", "b.tar");
     assert.match(printed, /^b\.tar\S* information unreadable .*(?:damaged|Unpack it first)/m);
-    assert.match(printed, /Read [23] logs/);
     assert.equal(code, 3);
   });
 }

@@ -267,7 +267,7 @@ test("teach does not rewrite a raft-lines.json that is not in UTF-8", async (t) 
   };
   const { code, err, folder } = await ran(t, files, "teach @ --yes");
   assert.deepEqual(await readFile(join(folder, "raft-lines.json")), before);
-  assert.match(err, /raft-lines\.json must be saved as UTF-8 first\. Nothing was added/);
+  assert.match(err, /raft-lines\.json:1: .* Save it as UTF-8\..* Nothing was added/);
   assert.equal(code, 2);
 });
 

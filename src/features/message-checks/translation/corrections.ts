@@ -1,7 +1,7 @@
 import { readFile, stat } from "node:fs/promises";
 import { join } from "node:path";
 import * as v from "valibot";
-import { textOfUserFile } from "../../../cluster/index.ts";
+import { notUtf8, strictTextOfBytes } from "../../../platform/index.ts";
 import type { Request } from "../observed/index.ts";
 import {
   parseSettings,
@@ -78,8 +78,10 @@ export async function findCorrections(folder: string): Promise<Corrections> {
   if (found === undefined) return noCorrections;
   const isSmall = found.isFile() && found.size <= maxBytes;
   const bytes = isSmall ? await readFile(path).catch(() => undefined) : undefined;
-  if (bytes !== undefined) return readCorrections(textOfUserFile(bytes));
-  const mistake = `${correctionsFileName} is ignored: it must be a readable file of at most ${maxBytes / 1000} kB.`;
+  const text = bytes && strictTextOfBytes(bytes);
+  if (text !== undefined) return readCorrections(text);
+  const why = bytes ? notUtf8 : `must be a readable file of at most ${maxBytes / 1000} kB`;
+  const mistake = `${correctionsFileName} is ignored: it ${why}.`;
   return { ...noCorrections, mistakes: [mistake] };
 }
 

@@ -1,6 +1,6 @@
 import { isAbsolute, join, resolve } from "node:path";
 import * as v from "valibot";
-import { textOfUserFile } from "../../../cluster/index.ts";
+import { notUtf8, strictTextOfBytes } from "../../../platform/index.ts";
 import { errorText, isNotFoundError, readRegular } from "../../../platform/node/index.ts";
 import { parseSettings, type Setting } from "../../../sources/settings/index.ts";
 import { correctionsIn } from "../../message-checks/index.ts";
@@ -58,12 +58,13 @@ export async function loadSetup(
 ): Promise<SetupParseResult | undefined> {
   try {
     const bytes = await readRegular(join(project, setupName), maxBytes);
-    if (bytes !== undefined && textOfUserFile(bytes).trim() === "") {
-      const mistakes = [{ line: 1, sentence: "The file is empty. Delete it to get a proposal." }];
-      return { kind: "mistaken", mistakes, isEmpty: true };
-    }
-    if (bytes !== undefined) return readSetup(textOfUserFile(bytes), project, flags);
-    return mistaken({ line: 1, sentence: `The file is larger than ${maxBytes / 1000} kB.` });
+    if (bytes === undefined)
+      return mistaken({ line: 1, sentence: `The file is larger than ${maxBytes / 1000} kB.` });
+    const text = strictTextOfBytes(bytes);
+    if (text === undefined) return mistaken({ line: 1, sentence: `The file ${notUtf8}.` });
+    if (text.trim() !== "") return readSetup(text, project, flags);
+    const mistakes = [{ line: 1, sentence: "The file is empty. Delete it to get a proposal." }];
+    return { kind: "mistaken", mistakes, isEmpty: true };
   } catch (error) {
     if (isNotFoundError(error)) return undefined;
     return mistaken({ line: 1, sentence: `The file cannot be read: ${errorText(error)}.` });

@@ -1,5 +1,5 @@
 import { commands, env, Uri, workspace, type Memento } from "vscode";
-import { textOfUserFile } from "../../../cluster/index.ts";
+import { strictTextOfBytes } from "../../../platform/index.ts";
 import { pathExists, writeAtomically } from "../../../platform/node/index.ts";
 import {
   findRaftosPythons,
@@ -56,7 +56,9 @@ export async function ensureUsablePython(
   }
   if (program === old) return "kept";
   await memento.update(rememberedPython, program);
-  const text = textOfUserFile(await workspace.fs.readFile(file));
+  const text = strictTextOfBytes(await workspace.fs.readFile(file));
+  // The caller reads the file again, and reports its encoding.
+  if (text === undefined) return "changed";
   await writeAtomically(file.fsPath, replaceProgramInSetup(text, old, program));
   return "changed";
 }

@@ -1,6 +1,6 @@
 import { readFile, stat, writeFile } from "node:fs/promises";
 import { basename, dirname, join, relative, resolve } from "node:path";
-import { counted, encodingOf, errorName, textOfUserFile } from "../../../cluster/index.ts";
+import { counted, errorName } from "../../../cluster/index.ts";
 import { writeAtomically } from "../../../platform/node/index.ts";
 import {
   learnLineForms,
@@ -20,7 +20,12 @@ import {
   readLinesFile,
   type FoundLinesFile,
 } from "../../../sources/node-files/node/index.ts";
-import { runInTimeSlices } from "../../../platform/index.ts";
+import {
+  runInTimeSlices,
+  encodingOf,
+  notUtf8,
+  strictTextOfBytes,
+} from "../../../platform/index.ts";
 import { errorExitCode, fail, formatReadError, UsageError } from "../../../hosts/cli/failure.ts";
 import { refuseUnwritable } from "../../../hosts/cli/out-file.ts";
 import { subcommand, type ParsedArguments } from "../../../hosts/cli/subcommand.ts";
@@ -201,9 +206,8 @@ async function write(
     return null;
   }
   const bytes = await readFile(path);
-  const old = textOfUserFile(bytes);
-  // Only a Unicode encoding has all characters of the new lines. Any other is a guess, and may be wrong.
-  if (!savedAs(bytes, old).equals(bytes)) return "must be saved as UTF-8 first";
+  const old = strictTextOfBytes(bytes);
+  if (old === undefined) return notUtf8;
   const text = appendToLinesFile(old, lines);
   if (text === null) return "has no list of lines any more";
   // If the disk is full, the old file stays whole.
@@ -211,7 +215,7 @@ async function write(
   return null;
 }
 
-/** A text in the Unicode encoding of an old file, with a byte order mark if that has one. */
+/** A text in the encoding of an old file, with a byte order mark if that has one. */
 function savedAs(old: Uint8Array, text: string): Buffer {
   const encoding = encodingOf(old);
   const start = new TextDecoder(encoding, { ignoreBOM: true }).decode(old.subarray(0, 4));

@@ -1,7 +1,6 @@
 import { realpath } from "node:fs/promises";
 import { join, relative } from "node:path";
 import { listFolder } from "../../../platform/node/index.ts";
-import { textOfBytes } from "../../../cluster/index.ts";
 import { LogSample } from "../learning/log-sample.ts";
 import { spanAround, type LineForm } from "../../../sources/other-logs/index.ts";
 import {
@@ -19,7 +18,7 @@ import {
   withFile,
   LogDecoder,
 } from "../../../sources/node-files/node/index.ts";
-import { TimeSlicer } from "../../../platform/index.ts";
+import { TimeSlicer, textOfBytes } from "../../../platform/index.ts";
 
 const maxFolders = 300;
 export const maxLogsToLearnFrom = 60;

@@ -1,5 +1,5 @@
 import { FileType, Range, Uri, ViewColumn, window, workspace, type TextDocument } from "vscode";
-import { textOfBytes } from "../../../cluster/index.ts";
+import { textOfBytes } from "../../../platform/index.ts";
 import { firstMomentToShow } from "../../../run/history/index.ts";
 import { Run } from "../../../run/index.ts";
 import { formatDetectionBytes, isArchive, isNamedAsLog } from "../../../sources/file-text/index.ts";

@@ -1,5 +1,5 @@
 import * as v from "valibot";
-import { textOfUserFile } from "../../../cluster/index.ts";
+import { notUtf8, strictTextOfBytes, textOfBytes } from "../../../platform/index.ts";
 import {
   parseSettings,
   wholeNumberSchema,
@@ -27,10 +27,10 @@ export type ReadAnswersResult =
 /** Reads `raft-practice.json`, as bytes or as text. A damaged entry is left out, and the others are read. */
 export function readAnswers(content: Uint8Array | string): ReadAnswersResult {
   if (content.length > answerLimits.fileBytes) return answersTooLarge;
-  const text = (typeof content === "string" ? content : textOfUserFile(content)).replace(
-    /^\ufeff/,
-    "",
-  );
+  // The name is the seed of the questions, so one lost letter would make all answers wrong.
+  const text =
+    typeof content === "string" ? content.replace(/^\ufeff/, "") : strictTextOfBytes(content);
+  if (text === undefined) return unreadableAnswers(notUtf8);
   if (text.replaceAll("\0", "").trim() === "") return unreadableAnswers("is empty");
   const sides = sidesOf(text);
   const reader = new AnswersReader();
@@ -42,9 +42,10 @@ export function readAnswers(content: Uint8Array | string): ReadAnswersResult {
   return reader.result();
 }
 
-/** Whether a file with any name is a `raft-practice.json`. Students rename what they hand in. */
+/** Whether a file with any name is a `raft-practice.json`. Students rename what they hand in. Its bytes may be invalid. */
 export function holdsAnswers(content: Uint8Array): boolean {
-  return textOfUserFile(content).includes('"puzzles"') && readAnswers(content).kind === "answers";
+  const text = textOfBytes(content);
+  return text.includes('"puzzles"') && readAnswers(text).kind === "answers";
 }
 
 export const answersTooLarge = unreadableAnswers("is larger than 1 MB");

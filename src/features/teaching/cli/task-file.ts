@@ -1,5 +1,6 @@
 import { readFile } from "node:fs/promises";
-import { errorName, textOfUserFile } from "../../../cluster/index.ts";
+import { errorName } from "../../../cluster/index.ts";
+import { notUtf8, strictTextOfBytes } from "../../../platform/index.ts";
 import type { Task } from "../marking/index.ts";
 import { openTask } from "../marking/node/index.ts";
 import { formatReadError, UsageError } from "../../../hosts/cli/failure.ts";
@@ -12,7 +13,9 @@ export async function loadTaskFile(path: string): Promise<Task> {
       name === "EISDIR" ? `${path} is a folder, not a task file` : formatReadError(path, name),
     );
   });
-  return parseTaskFile(path, textOfUserFile(bytes));
+  const text = strictTextOfBytes(bytes);
+  if (text === undefined) throw new UsageError(`${path} ${notUtf8}`);
+  return parseTaskFile(path, text);
 }
 
 export async function parseTaskFile(path: string, text: string): Promise<Task> {

@@ -1,4 +1,5 @@
-import { storyFolderName, textOfBytes } from "../../../cluster/index.ts";
+import { storyFolderName } from "../../../cluster/index.ts";
+import { textOfBytes } from "../../../platform/index.ts";
 import { runFoldersName } from "../../../platform/node/index.ts";
 import { fileKindOfName, nodeOfFileName } from "../../../sources/file-text/index.ts";
 import { LabFolder } from "../../../sources/node-files/index.ts";

@@ -1,4 +1,4 @@
-import { textOfUserFile } from "../../../cluster/index.ts";
+import { strictTextOfBytes } from "../../../platform/index.ts";
 import {
   answersFileName,
   noAnswers,
@@ -108,7 +108,8 @@ export class AnswerStorage {
       const content = await this.#backend.read();
       this.#isNew = content === null;
       if (content === null) return { kind: "answers", answers: noAnswers, problems: [] };
-      const text = typeof content === "string" ? content : textOfUserFile(content);
+      const text = typeof content === "string" ? content : strictTextOfBytes(content);
+      if (text === undefined) return readAnswers(content);
       if (this.#last?.text !== text) this.#last = { text, read: readAnswers(text) };
       return this.#last.read;
     } catch (error) {

@@ -1,5 +1,5 @@
 import { FileType, Uri, window, workspace } from "vscode";
-import { textOfUserFile } from "../../../cluster/index.ts";
+import { textOfBytes } from "../../../platform/index.ts";
 import { pickScenario, scenarioHeadings, type OfferedScenario } from "../../../commands/index.ts";
 import type { WindowContext } from "../window/window-context.ts";
 import { fileNameOf } from "../ui/parse-uri-or-path.ts";
@@ -54,7 +54,7 @@ function listed(files: readonly Uri[]): Promise<readonly Listed[]> {
 
 async function headingsIn(uri: Uri): Promise<Partial<Listed>> {
   try {
-    return scenarioHeadings(textOfUserFile(await workspace.fs.readFile(uri)));
+    return scenarioHeadings(textOfBytes(await workspace.fs.readFile(uri)));
   } catch {
     // The user learns why the file cannot be read when they play it.
     return {};

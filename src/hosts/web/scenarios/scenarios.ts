@@ -1,5 +1,5 @@
 import * as v from "valibot";
-import { textOfUserFile } from "../../../cluster/index.ts";
+import { textOfBytes } from "../../../platform/index.ts";
 import {
   pickScenario,
   playScenarioFile,
@@ -83,7 +83,7 @@ export class WebScenarios {
   async #playFile(file: File): Result {
     const { host } = this.#context;
     if (file.size > maxBytes) return host.refuse(`${file.name} is too large for a scenario.`);
-    return await this.#play(file.name, textOfUserFile(new Uint8Array(await file.arrayBuffer())));
+    return await this.#play(file.name, textOfBytes(new Uint8Array(await file.arrayBuffer())));
   }
 
   async #play(name: string, text: string, bundled?: string): Result {

@@ -3,7 +3,8 @@ import { posix } from "node:path";
 import { pipeline } from "node:stream";
 import { createGunzip } from "node:zlib";
 import { retryRead } from "../../../platform/node/index.ts";
-import { errorName, textOfBytes } from "../../../cluster/index.ts";
+import { errorName } from "../../../cluster/index.ts";
+import { textOfBytes } from "../../../platform/index.ts";
 import type { LineForm } from "../../other-logs/index.ts";
 import {
   isArchive,

@@ -1,6 +1,6 @@
 import { lstat, open } from "node:fs/promises";
 import { basename } from "node:path";
-import { encodingOf, textOfBytes } from "../../../cluster/index.ts";
+import { encodingOf, textOfBytes } from "../../../platform/index.ts";
 import { retryRead } from "../../../platform/node/index.ts";
 import {
   findEntries,

@@ -1,8 +1,7 @@
 import { constants, type Stats } from "node:fs";
 import { lstat, open, readdir, type FileHandle } from "node:fs/promises";
-import { runInTimeSlices, TimeSlicer } from "../../../platform/index.ts";
+import { runInTimeSlices, TimeSlicer, encodingOf } from "../../../platform/index.ts";
 import { listFolder, retryRead } from "../../../platform/node/index.ts";
-import { encodingOf } from "../../../cluster/index.ts";
 import {
   conflictCopiesAmong,
   fileKindOfName,

@@ -1,6 +1,7 @@
 import { dirname, isAbsolute, join, relative, resolve } from "node:path";
 import * as v from "valibot";
-import { errorName, textOfUserFile } from "../../../cluster/index.ts";
+import { errorName } from "../../../cluster/index.ts";
+import { notUtf8, strictTextOfBytes } from "../../../platform/index.ts";
 import { readRegular } from "../../../platform/node/index.ts";
 import {
   lineMeanings,
@@ -48,14 +49,16 @@ export async function findLinesFile(folder: string, top: string): Promise<FoundL
 
 /** Reads a file with forms of lines, whatever it is called. Returns null if it does not exist. */
 export async function readLinesFile(path: string): Promise<FoundLinesFile | null> {
+  let message = "This file cannot be read, so the logs are read without it.";
   try {
     const bytes = await readRegular(path, maxLabFileBytes);
-    const text = bytes && textOfUserFile(bytes);
+    const text = bytes && strictTextOfBytes(bytes);
     if (text !== undefined) return { path, up: 0, text, ...readLineForms(text) };
+    if (bytes !== undefined)
+      message = `This file ${notUtf8}. Until then, the logs are read without it.`;
   } catch (error) {
     if (["ENOENT", "ENOTDIR"].includes(errorName(error))) return null;
   }
-  const message = "This file cannot be read, so the logs are read without it.";
   const start = { line: 0, character: 0 };
   return {
     path,

@@ -1,5 +1,6 @@
 import { basename } from "node:path";
-import { errorName, textOfBytes } from "../../../cluster/index.ts";
+import { errorName } from "../../../cluster/index.ts";
+import { textOfBytes } from "../../../platform/index.ts";
 import { pathExists } from "../../../platform/node/index.ts";
 import { isNodeStatement } from "../../other-logs/index.ts";
 import {

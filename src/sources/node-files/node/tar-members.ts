@@ -16,7 +16,7 @@ export async function* tarMembers(
   const { readable, writable } = createTarDecoder({ strict: true });
   const [writer, names] = [writable.getWriter(), new ArchiveNames()];
 
-  /** The decoder gets a piece only while we wait. If it read ahead, a damage would discard the files before it. */
+  /** The decoder gets a piece only while we wait. At a damage, it discards all that it has read ahead. */
   async function* valuesOf<T>(reader: ReadableStreamDefaultReader<T>): AsyncGenerator<T> {
     for (;;) {
       const reading = reader.read();

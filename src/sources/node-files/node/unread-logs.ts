@@ -1,5 +1,5 @@
 import { basename, join, posix, resolve } from "node:path";
-import { textOfBytes } from "../../../cluster/index.ts";
+import { textOfBytes } from "../../../platform/index.ts";
 import { listFolder } from "../../../platform/node/index.ts";
 import { looksLikeRaftLog } from "../../other-logs/index.ts";
 import {

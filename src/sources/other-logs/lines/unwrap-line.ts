@@ -1,4 +1,4 @@
-import { textOfBytes } from "../../../cluster/index.ts";
+import { textOfBytes } from "../../../platform/index.ts";
 import { parseJsonFields } from "./structured-line.ts";
 import { asOneLine } from "./line-span.ts";
 import { timeAtStart } from "./timestamps.ts";

@@ -1,6 +1,7 @@
 import { lstat, readdir } from "node:fs/promises";
 import { join } from "node:path";
-import { storyFolderName, textOfBytes } from "../../../cluster/index.ts";
+import { storyFolderName } from "../../../cluster/index.ts";
+import { textOfBytes } from "../../../platform/index.ts";
 import { readRegular, toFileResult } from "../../../platform/node/index.ts";
 import {
   parseClusterId,

@@ -1,4 +1,4 @@
-import { textOfBytes, textOfUserFile } from "../../../cluster/index.ts";
+import { textOfBytes } from "../../../platform/index.ts";
 import { detectReportFormat, pageInMhtml } from "../../file-text/index.ts";
 import { parsePartFileName } from "../cluster-history/history-files.ts";
 import { CannotUnpack, unpackBytes, type PackedBytes } from "./unpack.ts";
@@ -59,11 +59,9 @@ export function countLineEnds(text: Uint8Array): number {
   return count;
 }
 
-/** The HTML of a report, also if a browser has saved it as one file, or an editor in another encoding. */
+/** The HTML of a report, also if a browser has saved it as one file. */
 export function htmlOfReport(page: Uint8Array): string {
-  return textOfUserFile(
-    detectReportFormat(page) === "mhtml" ? pageInMhtml(textOfBytes(page)) : page,
-  );
+  return textOfBytes(detectReportFormat(page) === "mhtml" ? pageInMhtml(textOfBytes(page)) : page);
 }
 
 const version = 1;

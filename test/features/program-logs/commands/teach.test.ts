@@ -118,8 +118,7 @@ test("teach keeps the encoding and the line ends of the file, or leaves it as it
   for (const [encoding, bytesOf] of Object.entries(encodings)) {
     await writeFile(file, bytesOf(before));
     const { code } = await raftLab(["teach", folder, "--yes"]);
-    const isGuessed = encoding === "Windows-1252" || encoding.endsWith("without a mark");
-    const expected = isGuessed ? [2, bytesOf(before)] : [0, bytesOf(after)];
+    const expected = encoding === "Windows-1252" ? [2, bytesOf(before)] : [0, bytesOf(after)];
     assert.deepEqual([code, await readFile(file)], expected, encoding);
   }
 });

@@ -27,6 +27,7 @@ import {
   practiceTask,
   withElectionAnswers,
 } from "../support/practice-class.ts";
+import { ReportFile } from "../../../../src/features/teaching/report/node/report-file.ts";
 import { encodings } from "../../../support/encodings.ts";
 
 async function run(...args: readonly string[]) {
@@ -365,23 +366,38 @@ test("a report shows the practice in words, and can be marked alone", async (t) 
   assert.match(withLess.out, /is kept as .*r\.html\.bak/);
 });
 
-test("answers and reports that were saved as Windows-1252 keep their points and their text", async (t) => {
-  const text = answersFileText("Jörg Weiß");
-  const resave = encodings["Windows-1252"];
+test("answers in Windows-1252 are marked by hand, under any name", async (t) => {
+  const bytes = encodings["Windows-1252"](answersFileText("Jörg Weiß"));
   const folder = await folderWith(t, {
     ...practiceTask(),
-    [`a/${file}`]: resave(text),
-    "b.zip": zipWith({ [file]: resave(text) }),
+    [`a/${file}`]: bytes,
+    "b.zip": zipWith({ "renamed.txt": bytes }),
   });
-  const [page, again] = [join(folder, "c.html"), join(folder, "d.html")];
-  const name = "Jörg “Jo” Weiß";
-  await run("report", join(folder, "a", file), "--out", page, "--name", name);
-  await writeFile(page, resave(await readFile(page, "utf8")));
-  await run("report", page, "--out", again);
-  const html = await readFile(again, "utf8");
-  assert.equal(typedIn(html)?.name, name);
-  assert.match(html, /3 right of 3 answered/);
-  assert.match((await run("mark", folder)).out, /^4 submissions: 4 with full marks/m);
+  const said = (await run("mark", folder)).out.replace(/\s+/g, " ");
+  assert.equal(said.match(/Save it as UTF-8/g)?.length, 2, said);
+  assert.match(said, /2 to be marked by hand/);
+});
+
+test("a report in Windows-1252 keeps its points, but is neither rewritten nor copied with lost letters", async (t) => {
+  const folder = await folderWith(t, {
+    ...practiceTask(),
+    [`a/${file}`]: answersFileText("Jörg Weiß"),
+  });
+  const [answers, page] = [join(folder, "a", file), join(folder, "c.html")];
+  await run("report", answers, "--out", page, "--name", "Jörg “Jo” Weiß");
+  const bytes = encodings["Windows-1252"](await readFile(page, "utf8"));
+  await writeFile(page, bytes);
+  for (const [source, out] of [
+    [answers, page],
+    [page, join(folder, "d.html")],
+  ] as const) {
+    assert.match((await run("report", source, "--out", out, "--force")).err, /Save it as UTF-8/);
+  }
+  const typing = new ReportFile(page, () => {});
+  typing.type({ kind: "name", label: "Name", repeats: 0 }, "Jo");
+  await assert.rejects(typing.save(), /Save it as UTF-8/);
+  assert.deepEqual(await readFile(page), bytes);
+  assert.match((await run("mark", folder)).out, /^2 submissions: 2 with full marks/m);
 });
 
 test("answers under a name that has lost letters are not called wrong", async (t) => {

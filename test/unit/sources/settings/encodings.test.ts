@@ -19,7 +19,10 @@ const kinds: readonly (readonly [string, string, (folder: string) => Promise<unk
   [
     "lab.jsonc",
     `"questions": ["${word}"]`,
-    async (folder) => readTask((await findTask(folder))?.text ?? ""),
+    async (folder) => {
+      const found = await findTask(folder);
+      return found?.problem ?? readTask(found?.text ?? "");
+    },
   ],
   ["raft-nodes.jsonc", `"wire": "udp", "command": "node ${word}"`, loadSetup],
   ["raft-conventions.jsonc", `"entry": { "term": "${word}" }`, findCorrections],
@@ -37,7 +40,9 @@ const kinds: readonly (readonly [string, string, (folder: string) => Promise<unk
 
 for (const [name, keys, read] of kinds) {
   for (const [encoding, bytesOf] of Object.entries(encodings)) {
-    test(`${name} in ${encoding} has the same settings and mistakes as in UTF-8`, async (t) => {
+    const isRefused = encoding === "Windows-1252";
+    const outcome = isRefused ? "is refused" : "has the same settings and mistakes as in UTF-8";
+    test(`${name} in ${encoding} ${outcome}`, async (t) => {
       const folder = await mkdtemp(join(tmpdir(), "raft-lab-encodings-"));
       t.after(() => rm(folder, { recursive: true }));
       const resultOf = async (content: string | Buffer) => {
@@ -50,7 +55,9 @@ for (const [name, keys, read] of kinds) {
       ] as const) {
         const clean = await resultOf(text);
         assert(clean.includes(sign), clean);
-        assert.equal(await resultOf(bytesOf(text)), clean);
+        const result = await resultOf(bytesOf(text));
+        if (isRefused) assert.match(result, /is not valid UTF-8.* Save it as UTF-8/);
+        else assert.equal(result, clean);
       }
     });
   }

@@ -1,7 +1,7 @@
 import { dirname, join, relative, sep } from "node:path";
 import protobuf from "protobufjs";
 import descriptor from "protobufjs/ext/descriptor.js";
-import { textOfUserFile } from "../../../../cluster/index.ts";
+import { textOfBytes } from "../../../../platform/index.ts";
 import { errorText, readRegular, listFolder } from "../../../../platform/node/index.ts";
 import { StartFailure } from "../../wire.ts";
 import {
@@ -63,7 +63,7 @@ async function declaringFiles(project: string): Promise<readonly string[]> {
 async function textOf(path: string): Promise<string> {
   const bytes = await readRegular(path, limits.fileBytes);
   if (bytes === undefined) throw new Error("it is larger than 1 MB");
-  return textOfUserFile(bytes);
+  return textOfBytes(bytes);
 }
 
 /** Adds a file and its imports. We do not know the paths that protoc was given, so an import is found by its end. */

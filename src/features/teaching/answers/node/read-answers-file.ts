@@ -1,5 +1,6 @@
 import { realpath } from "node:fs/promises";
-import { errorName, textOfUserFile } from "../../../../cluster/index.ts";
+import { errorName } from "../../../../cluster/index.ts";
+import { strictTextOfBytes } from "../../../../platform/index.ts";
 import { isNotFoundError, readRegular } from "../../../../platform/node/index.ts";
 import { answerLimits } from "../answers.ts";
 import {
@@ -12,7 +13,7 @@ import {
 /** A file with answers, as it was found. */
 export interface AnswersFileContents {
   readonly read: ReadAnswersResult;
-  /** Null if not even the bytes can be read. */
+  /** Null if the file cannot be read or decoded. */
   readonly text: string | null;
 }
 
@@ -21,7 +22,7 @@ export async function readAnswersFile(path: string): Promise<AnswersFileContents
   try {
     const bytes = await readRegular(await realpath(path), answerLimits.fileBytes);
     if (bytes === undefined) return { read: answersTooLarge, text: null };
-    return { read: readAnswers(bytes), text: textOfUserFile(bytes) };
+    return { read: readAnswers(bytes), text: strictTextOfBytes(bytes) ?? null };
   } catch (error) {
     if (isNotFoundError(error)) return null;
     return { read: unreadableAnswers(`cannot be read (${errorName(error)})`), text: null };

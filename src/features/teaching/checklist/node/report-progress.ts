@@ -1,5 +1,5 @@
 import { basename, posix } from "node:path";
-import { textOfUserFile } from "../../../../cluster/index.ts";
+import { textOfBytes } from "../../../../platform/index.ts";
 import { isNotFoundError, readRegular } from "../../../../platform/node/index.ts";
 import {
   CannotUnpack,
@@ -28,7 +28,7 @@ export async function readReportProgress(
     if (isNotFoundError(error)) return null;
     throw error;
   });
-  const html = bytes ? textOfUserFile(bytes) : "";
+  const html = bytes ? textOfBytes(bytes) : "";
   const fields = fieldsIn(html);
   const answers = fields
     .filter(({ kind, text }) => kind === "answer" || (kind === "earlierAnswer" && text !== ""))

@@ -1,5 +1,5 @@
 import { join } from "node:path";
-import { textOfUserFile } from "../../../../cluster/index.ts";
+import { strictTextOfBytes } from "../../../../platform/index.ts";
 import { isNotFoundError, readRegular, writeAtomically } from "../../../../platform/node/index.ts";
 import { readJson } from "../../../../trace/index.ts";
 
@@ -25,7 +25,7 @@ export async function readSavedTicks(
 ): Promise<SavedTicks | undefined> {
   try {
     const bytes = await readRegular(join(folder, ticksFileName), maxBytes);
-    const json = bytes && readJson(textOfUserFile(bytes), maxBytes);
+    const json = bytes && readJson(strictTextOfBytes(bytes) ?? "", maxBytes);
     const saved: Record<string, unknown> = Object(json?.kind === "json" ? json.value : null);
     const { version, tour, seenLogs } = saved;
     if (version !== 1 || !Array.isArray(seenLogs)) return undefined;

@@ -1,5 +1,5 @@
 import { join, resolve } from "node:path";
-import { textOfUserFile } from "../../../../cluster/index.ts";
+import { textOfBytes } from "../../../../platform/index.ts";
 import { readRegular, listFolder } from "../../../../platform/node/index.ts";
 import { nodeOfFileName, isIgnoredName } from "../../../../sources/file-text/index.ts";
 import { linesFileName, readFileStart } from "../../../../sources/node-files/node/index.ts";
@@ -96,5 +96,5 @@ const maxListBytes = 20 * 1024 * 1024;
 /** Without Gradescope's list, the rows have the names of the folders. */
 async function listedPeople(folder: string): Promise<ReadonlyMap<string, string>> {
   const list = await readRegular(join(folder, listName), maxListBytes).catch(() => undefined);
-  return parseGradescopeNames(list === undefined ? "" : textOfUserFile(list));
+  return parseGradescopeNames(list === undefined ? "" : textOfBytes(list));
 }

@@ -1,6 +1,7 @@
 import { readdir, realpath } from "node:fs/promises";
 import { join } from "node:path";
-import { errorName, textOfUserFile } from "../../../../cluster/index.ts";
+import { errorName } from "../../../../cluster/index.ts";
+import { notUtf8, strictTextOfBytes } from "../../../../platform/index.ts";
 import { NotAFile, readRegular } from "../../../../platform/node/index.ts";
 import { isTaskFile } from "../is-task-file.ts";
 
@@ -27,7 +28,8 @@ export async function findTask(folder: string): Promise<TaskFile | undefined> {
   try {
     const bytes = await readRegular(await realpath(path), maxBytes);
     if (bytes === undefined) return unread("is too large for a task: the limit is 1 MB");
-    return { path, text: textOfUserFile(bytes), problem: null };
+    const text = strictTextOfBytes(bytes);
+    return text === undefined ? unread(notUtf8) : { path, text, problem: null };
   } catch (error) {
     if (!(error instanceof NotAFile)) return unread(`cannot be read (${errorName(error)})`);
     return unread("must be a file with the task, not a folder or a device");

@@ -1,6 +1,7 @@
 import { realpath } from "node:fs/promises";
 import { dirname, join } from "node:path";
-import { errorName, textOfUserFile } from "../../../../cluster/index.ts";
+import { errorName } from "../../../../cluster/index.ts";
+import { notUtf8, strictTextOfBytes } from "../../../../platform/index.ts";
 import { isNotFoundError, NotAFile, readRegular } from "../../../../platform/node/index.ts";
 import { isCustomPuzzle } from "../../answers/index.ts";
 import { failureOfSolution, readLevel } from "../../puzzles/index.ts";
@@ -41,7 +42,8 @@ async function puzzleAt(path: string): Promise<{ readonly text: string } | strin
     return error instanceof NotAFile ? "is not a file." : `cannot be read (${errorName(error)}).`;
   }
   if (bytes === undefined) return "is larger than 100 KB.";
-  const text = textOfUserFile(bytes);
+  const text = strictTextOfBytes(bytes);
+  if (text === undefined) return `${notUtf8}.`;
   const read = readLevel(text);
   if (read.kind === "level") {
     const failure = failureOfSolution(read.level);

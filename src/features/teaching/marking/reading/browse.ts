@@ -1,4 +1,4 @@
-import { textOfBytes } from "../../../../cluster/index.ts";
+import { textOfBytes } from "../../../../platform/index.ts";
 import { nodeOfFileName } from "../../../../sources/file-text/index.ts";
 import { isDocument } from "../file-types.ts";
 import {

@@ -1,4 +1,4 @@
-import { textOfBytes } from "../../../../cluster/index.ts";
+import { textOfBytes } from "../../../../platform/index.ts";
 import { printedFilesIn } from "../../../../sources/node-files/index.ts";
 import {
   detectReportFormat,

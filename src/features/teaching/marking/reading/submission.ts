@@ -1,4 +1,5 @@
-import { storyFolderName, textOfBytes, textOfUserFile } from "../../../../cluster/index.ts";
+import { storyFolderName } from "../../../../cluster/index.ts";
+import { textOfBytes } from "../../../../platform/index.ts";
 import {
   fileKindOfName,
   findDuplicateCopies,
@@ -265,7 +266,7 @@ async function ownLinesFor(
     .toSorted((one, other) => other.path.length - one.path.length);
   if (nearest === undefined) return undefined;
   try {
-    const { forms, problems } = readLineForms(textOfUserFile(await nearest.read()));
+    const { forms, problems } = readLineForms(textOfBytes(await nearest.read()));
     const mistakes = problems
       .slice(0, 1)
       .map(({ range, message }) => `${nearest.path}:${range.start.line + 1}: ${message}`);

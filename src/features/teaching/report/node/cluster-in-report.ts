@@ -1,5 +1,5 @@
 import { posix } from "node:path";
-import { textOfBytes } from "../../../../cluster/index.ts";
+import { textOfBytes } from "../../../../platform/index.ts";
 import {
   CannotUnpack,
   parseClusterId,

@@ -1,4 +1,4 @@
-import { textOfBytes } from "../../../../cluster/index.ts";
+import { textOfBytes } from "../../../../platform/index.ts";
 import { fileKindOfName } from "../../../../sources/file-text/index.ts";
 import {
   CannotUnpack,

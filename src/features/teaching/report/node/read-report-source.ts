@@ -1,6 +1,7 @@
 import { readdir, readFile, stat } from "node:fs/promises";
 import { basename, dirname, join, resolve } from "node:path";
-import { errorName, textOfBytes } from "../../../../cluster/index.ts";
+import { errorName } from "../../../../cluster/index.ts";
+import { textOfBytes } from "../../../../platform/index.ts";
 import { pathExists, runFoldersIn, retryRead } from "../../../../platform/node/index.ts";
 import { LabFolder } from "../../../../sources/node-files/index.ts";
 import {

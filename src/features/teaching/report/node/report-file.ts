@@ -1,5 +1,5 @@
 import { writeAtomically } from "../../../../platform/node/index.ts";
-import { textOfUserFile } from "../../../../cluster/index.ts";
+import { notUtf8, strictTextOfBytes, textOfBytes } from "../../../../platform/index.ts";
 import { withFieldText } from "../page/edit-field.ts";
 import { fieldsIn, isAnswerField, isSameField, type FieldKey } from "../page/fields.ts";
 import { isAboutOwnCluster } from "../questions.ts";
@@ -68,11 +68,13 @@ export class ReportFile {
   async #save(): Promise<string> {
     const bytes = await readReportFile(this.#path);
     // If the file was deleted, typing brings it back, as in any editor.
-    const found = bytes === null ? this.#known : textOfUserFile(bytes);
+    const found = bytes === null ? this.#known : textOfBytes(bytes);
     if (found === undefined || fieldsIn(found).length === 0) {
       throw new Error(notAReport());
     }
     const edits = this.#unsaved;
+    if (edits.length > 0 && bytes !== null && strictTextOfBytes(bytes) === undefined)
+      throw new Error(`it ${notUtf8}`);
     const html = edits.reduce(
       (text, edit) => withFieldText(text, edit.key, edit.text, edit.cluster),
       found,

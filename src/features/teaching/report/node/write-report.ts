@@ -1,7 +1,8 @@
 import { mkdir, stat } from "node:fs/promises";
 import { basename, dirname, extname, join } from "node:path";
 import { setImmediate } from "node:timers/promises";
-import { errorName, textOfUserFile } from "../../../../cluster/index.ts";
+import { errorName } from "../../../../cluster/index.ts";
+import { notUtf8, strictTextOfBytes } from "../../../../platform/index.ts";
 import {
   embedLimits,
   htmlOfReport,
@@ -146,6 +147,9 @@ async function pageAt(source: string): Promise<string | Unreadable | null> {
     const bytes = await readReportFile(source);
     if (bytes === null) return null;
     const html = htmlOfReport(bytes);
+    // The student's answers go into the new report.
+    if (strictTextOfBytes(bytes) === undefined)
+      return { kind: "unreadable", reason: `It ${notUtf8}.` };
     if (fieldsIn(html).length > 0) return html;
     const reason =
       (await stat(source)).size > embedLimits.fileBytes
@@ -229,6 +233,8 @@ interface NewPage {
   readonly fields: readonly ReportField[];
 }
 
+const notOverwritten = { kind: "notWritten", reason: `it ${notUtf8}` } as const;
+
 async function writeHtml(
   page: NewPage,
   { out, keepsBetter = false }: ReportRequest,
@@ -236,7 +242,8 @@ async function writeHtml(
 ): Promise<ReportOutcome> {
   // The old file is read only now, because the student may have gone on typing.
   const bytes = await readReportFile(out);
-  const old = bytes === null ? null : textOfUserFile(bytes);
+  const old = bytes === null ? null : strictTextOfBytes(bytes);
+  if (old === undefined) return notOverwritten;
   const others = fieldsIn(old ?? "").filter(({ label, text }) => {
     return !page.fields.some((each) => each.label === label && each.text === text);
   });
@@ -274,7 +281,8 @@ async function holdsMore(old: string, html: string): Promise<boolean> {
 async function writeMarkdown(report: Report, out: string): Promise<ReportOutcome> {
   const folder = picturesFolder(out);
   const { text, pictures } = toMarkdown(report, basename(folder));
-  const old = textOfUserFile((await readReportFile(out)) ?? Buffer.alloc(0));
+  const old = strictTextOfBytes((await readReportFile(out)) ?? Buffer.alloc(0));
+  if (old === undefined) return notOverwritten;
   const keptAs = old !== text && hasAnswers(old, report) ? await createBackupCopy(out) : null;
   if (!(await pathExists(folder))) await mkdir(folder);
   for (const { name, picture } of pictures) await writeAtomically(join(folder, name), picture.svg);

@@ -1,5 +1,5 @@
 import type { ExtensionContext } from "vscode";
-import { textOfUserFile } from "../../../../cluster/index.ts";
+import { textOfBytes } from "../../../../platform/index.ts";
 import { nameKey } from "../../answers/index.ts";
 import { embedLimits } from "../../../../sources/saved/index.ts";
 import { typedIn } from "../../report/index.ts";
@@ -11,6 +11,6 @@ export async function nameInReport(extension: ExtensionContext): Promise<string 
   const bytes = await readSmallFile(labReportUri(extension), embedLimits.fileBytes).catch(
     () => null,
   );
-  const name = (bytes && typedIn(textOfUserFile(bytes)))?.name ?? "";
+  const name = (bytes && typedIn(textOfBytes(bytes)))?.name ?? "";
   return nameKey(name) === "" ? undefined : name;
 }

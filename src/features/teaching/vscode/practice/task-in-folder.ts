@@ -1,5 +1,5 @@
 import { Uri, workspace } from "vscode";
-import { textOfUserFile } from "../../../../cluster/index.ts";
+import { notUtf8, strictTextOfBytes, textOfBytes } from "../../../../platform/index.ts";
 import { answersFileName, isCustomPuzzle, type PracticeTask } from "../../answers/index.ts";
 import { lineOfPuzzle, readTask } from "../../marking/index.ts";
 import { isTaskFile } from "../../marking/node/index.ts";
@@ -26,6 +26,10 @@ export const noFolderTask: FolderTask = { task: null, mistake: null, keepsAnswer
 
 const maxTaskBytes = 1024 * 1024;
 const maxPuzzleBytes = 100 * 1024;
+const undecodable = {
+  kind: "problems",
+  problems: [{ line: 1, text: `The file ${notUtf8}.` }],
+} as const;
 
 /** Reads the task as marking does, but through VS Code, because the folder may be virtual. It never rejects. */
 export async function readFolderTask(folder: Uri): Promise<FolderTask> {
@@ -35,9 +39,10 @@ export async function readFolderTask(folder: Uri): Promise<FolderTask> {
   const [name] = names.filter(isTaskFile).toSorted();
   if (name === undefined) return without;
   // The lab's list says why a task cannot be read. It may not be about practice at all.
-  const text = await textAt(Uri.joinPath(folder, name), maxTaskBytes).catch(() => null);
-  if (text === null) return without;
-  const read = readTask(text);
+  const bytes = await readSmallFile(Uri.joinPath(folder, name), maxTaskBytes).catch(() => null);
+  if (bytes === null) return without;
+  const text = textOfBytes(bytes);
+  const read = strictTextOfBytes(bytes) === undefined ? undecodable : readTask(text);
   if (read.kind === "task") {
     const { practice } = read.task;
     if (practice === undefined) return without;
@@ -67,11 +72,13 @@ async function withOwnPuzzles(
       puzzles.push(puzzle);
       continue;
     }
-    const text = await textAt(Uri.joinPath(folder, id), maxPuzzleBytes).catch(() => null);
-    if (text === null) {
+    const bytes = await readSmallFile(Uri.joinPath(folder, id), maxPuzzleBytes).catch(() => null);
+    const text = bytes === null ? undefined : strictTextOfBytes(bytes);
+    if (text === undefined) {
+      const why = bytes === null ? "is missing, cannot be read, or is larger than 100 KB" : notUtf8;
       mistake ??= mistakeAt(folder, taskFile.name, {
         line: lineOfPuzzle(taskFile.text, id),
-        text: `The puzzle ${id} is missing, cannot be read, or is larger than 100 KB.`,
+        text: `The puzzle ${id} ${why}.`,
       });
       continue;
     }
@@ -82,11 +89,6 @@ async function withOwnPuzzles(
     else mistake ??= mistakeAt(folder, id, wrong);
   }
   return { task: { ...task, puzzles }, mistake };
-}
-
-async function textAt(uri: Uri, maxBytes: number): Promise<string | null> {
-  const bytes = await readSmallFile(uri, maxBytes);
-  return bytes && textOfUserFile(bytes);
 }
 
 function mistakeAt(

@@ -1,5 +1,5 @@
 import { Uri, workspace } from "vscode";
-import { textOfUserFile } from "../../../../cluster/index.ts";
+import { textOfBytes } from "../../../../platform/index.ts";
 import { listClusterHistoryFiles } from "../../../../sources/saved/index.ts";
 import { answersFileName } from "../../answers/index.ts";
 import { isDraftReport } from "../../report/node/index.ts";
@@ -51,7 +51,7 @@ export async function findLabReportSubject(
   if (answers === undefined || !(await uriExists(answers))) return undefined;
   // The student may have brought a report from another computer. It keeps its run then.
   const report = labReportUri(extension);
-  const html = await workspace.fs.readFile(report).then(textOfUserFile, () => undefined);
+  const html = await workspace.fs.readFile(report).then(textOfBytes, () => undefined);
   return { kind: "file", uri: html === undefined || isDraftReport(html) ? answers : report };
 }
 

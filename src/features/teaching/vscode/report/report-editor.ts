@@ -8,7 +8,7 @@ import {
   type ViewColumn,
   type WebviewPanel,
 } from "vscode";
-import { textOfUserFile } from "../../../../cluster/index.ts";
+import { textOfBytes } from "../../../../platform/index.ts";
 import { unreachable } from "../../../../raft/index.ts";
 import { embeddedFiles, embedLimits, isEmbeddedRun } from "../../../../sources/saved/index.ts";
 import { fieldsIn } from "../../report/index.ts";
@@ -149,7 +149,7 @@ export class ReportEditor {
     if (this.#handIn !== undefined) this.#post(this.#handIn);
     const { size } = await workspace.fs.stat(this.uri);
     const html =
-      size > embedLimits.fileBytes ? "" : textOfUserFile(await workspace.fs.readFile(this.uri));
+      size > embedLimits.fileBytes ? "" : textOfBytes(await workspace.fs.readFile(this.uri));
     if (fieldsIn(html).length === 0) return await this.#giveWay();
     this.#hasBrowser = (await findBrowser()) !== undefined;
     if (this.#file === undefined) return await this.#draw(html);

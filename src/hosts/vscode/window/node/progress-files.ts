@@ -2,7 +2,7 @@ import { createHash } from "node:crypto";
 import { mkdir, stat } from "node:fs/promises";
 import { dirname, join } from "node:path";
 import type { ExtensionContext, Memento } from "vscode";
-import { textOfBytes } from "../../../../cluster/index.ts";
+import { strictTextOfBytes } from "../../../../platform/index.ts";
 import {
   errorText,
   isNotFoundError,
@@ -106,7 +106,7 @@ class ProgressFile {
   async #read(): Promise<Values> {
     try {
       const bytes = await readRegular(this.#path, maxBytes);
-      const { version, values } = JSON.parse(bytes === undefined ? "{}" : textOfBytes(bytes));
+      const { version, values } = JSON.parse((bytes && strictTextOfBytes(bytes)) ?? "{}");
       if (version === 1 && values instanceof Object) return values;
       throw new Error("This release of Raft Lab cannot read the file.");
     } catch (error) {

@@ -1,4 +1,4 @@
-import { textOfBytes } from "../../../../cluster/index.ts";
+import { textOfBytes } from "../../../../platform/index.ts";
 import { parseTimestampAt, timeInLine } from "../../../other-logs/index.ts";
 import { beginsAsLog, formatDetectionBytes, identifyFile } from "../../../file-text/index.ts";
 import { LogDecoder } from "../log-decoder.ts";

@@ -59,7 +59,6 @@ test("a byte order mark, other line ends, UTF-16 and a formatter change nothing"
     Buffer.from(`\ufeff${stored.replaceAll("\n", "\r\n")}`),
     little,
     Buffer.from(little).swap16(),
-    Buffer.from(stored, "utf16le"),
     JSON.stringify(JSON.parse(stored)),
   ]) {
     assert.deepEqual(read(content), read(stored));

@@ -23,11 +23,17 @@ test("looking at the answers writes no file", async () => {
   assert.equal(backend.text, null);
 });
 
-test("a file that was saved as Windows-1252 keeps its name when it is written anew", async () => {
+test("a file that was saved as Windows-1252 is not rewritten, and gets the new answer once it is UTF-8", async () => {
   const name = "Jörg Weiß";
-  const backend = shelfWith(serializeAnswers({ ...noAnswers, name }));
-  backend.encode = (text) => Buffer.from(text, "latin1");
-  await backend.storage().change(watching("reads"));
+  const text = serializeAnswers({ ...noAnswers, name });
+  const backend = shelfWith(text);
+  backend.encode = (each) => Buffer.from(each, "latin1");
+  const storage = backend.storage();
+  await storage.change(watching("reads"));
+  assert.equal(backend.text, text);
+  assert.match(storage.warning ?? "", /Save it as UTF-8/);
+  backend.encode = (each) => Buffer.from(each);
+  await storage.refresh();
   assert.deepEqual(
     [backend.answers.name, backend.answers.lessons, backend.copies],
     [name, ["reads"], []],

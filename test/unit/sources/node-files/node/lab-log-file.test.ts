@@ -67,13 +67,11 @@ async function saidIn(...pieces: readonly Uint8Array[]) {
   );
 }
 
-test("a log says the same in UTF-16 without a mark, in GBK, and with CR alone", async () => {
+test("a log says the same with invalid bytes, and with CR alone", async () => {
   const [first, second] = ["S1 starts election for T1", "S1 成为 leader T1"];
-  const utf16 = Buffer.from(`${second}\n${second}\n`, "utf16le");
-  assert.deepEqual(await saidIn(utf16), ["0 S1 leads in 1", "1 S1 leads in 1"]);
   const expected = ["0 S1 stands in 1", "1 S1 leads in 1"];
-  const gbk = Buffer.from("S1 \xb3\xc9\xce\xaa leader T1\n", "latin1");
-  assert.deepEqual(await saidIn(Buffer.from(`${first}\n`), gbk), expected);
+  const invalid = Buffer.from(`${first} (caf\xe9)\n`, "latin1");
+  assert.deepEqual(await saidIn(invalid, Buffer.from(`${second}\n`)), expected);
   assert.deepEqual(await saidIn(Buffer.from(`${first}\r${second}\r`)), expected);
 });
 

@@ -179,11 +179,11 @@ test("Markdown is kept beside the new report only if its last question has an an
 
 test("a report of release 0.2.0, and one that was changed by hand, lose nothing", async () => {
   const old = releasedReport.replace("</div></li>", "Müller wins</div></li>");
-  await writeFile(join(folder, "old.html"), old, "latin1");
+  await writeFile(join(folder, "old.html"), old);
   const first = await write("old.html");
   assert.equal(typedIn(first.text)?.name, "Ann");
   assert.match(answersIn(first.text).at(-1) ?? "", /\? Müller wins$/);
-  assert.deepEqual(await readFile(first.keptAs ?? ""), Buffer.from(old, "latin1"));
+  assert.deepEqual(await readFile(first.keptAs ?? ""), Buffer.from(old));
 
   await writeFile(first.out, first.text.replace("</main>", "<p>My own remark</p></main>"));
   await type(first.out, { Name: "Ann Berg" });

@@ -19,9 +19,10 @@ import {
   violationTexts,
 } from "../wording/index.ts";
 import { areLinkEvents, formatLinkChanges, isSameNetworkChange } from "./panel/link-lines.ts";
-import { eventLineText, eventLookOf } from "./panel/event-line.ts";
 import {
   createNameLookup,
+  eventLineText,
+  eventLookOf,
   messageFields,
   replaceIdsWithNames,
   type FormatContext,
@@ -258,7 +259,7 @@ function* newestFirst(history: History, first: number, last: number): Iterable<T
   const messageOf = (id: MessageId) => history.journey(id)?.message;
   for (let to = last; to > first; to -= scanBatchSize) {
     for (const event of history.events(Math.max(first, to - scanBatchSize), to).toReversed()) {
-      const isListed = eventLookOf(event, messageOf) !== null && !isLostAtOnce(event, history);
+      const isListed = eventLookOf(event, messageOf).isListed && !isLostAtOnce(event, history);
       if (isListed || event.seq + 1 === last) yield event;
     }
   }

@@ -46,3 +46,4 @@ export type { FormattedLogs } from "./format-logs.ts";
 export { rowStatusText } from "./row-status-text.ts";
 export { exportPrivacyNotice } from "./privacy-notice.ts";
 export { attemptText } from "./attempt-text.ts";
+export type { EventIcon } from "./event-icon.ts";

@@ -19,7 +19,7 @@ import type {
   TestSpan,
 } from "../../../run/history/index.ts";
 import type { Member } from "../../../cluster/index.ts";
-import type { CitedSentence, ForecastSentence } from "../../wording/index.ts";
+import type { CitedSentence, EventIcon, ForecastSentence } from "../../wording/index.ts";
 import type {
   DirectedLink,
   Disturbance,
@@ -38,7 +38,7 @@ export * from "./commands.ts";
 export * from "./program-pictures.ts";
 export * from "./run-traits.ts";
 export * from "./source-info.ts";
-export type { ClusterFacts, Could };
+export type { ClusterFacts, Could, EventIcon };
 
 // The messages between the panel, which is a web page, and the extension host. All of them are
 // plain JSON. The host decodes each request from `unknown`: see decode-request.ts.
@@ -453,26 +453,6 @@ export interface EventLine {
   /** The event is a user's action. */
   readonly isAction?: true;
 }
-
-export type EventIcon =
-  | "crash"
-  | "start"
-  | "timeout"
-  | "vote"
-  | "leader"
-  | "send"
-  | "receive"
-  | "lost"
-  | "store"
-  | "commit"
-  | "apply"
-  | "client"
-  | "refuse"
-  | "cut"
-  | "clock"
-  | "term"
-  | "finding"
-  | "note";
 
 /** Why an event happened. */
 export interface EventReason {

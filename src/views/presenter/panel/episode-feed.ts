@@ -9,8 +9,7 @@ import {
   type EpisodeContext,
   type FormattedEpisode,
 } from "./episode-rows.ts";
-import { hidesMinorEvents } from "./event-details.ts";
-import type { EventList } from "./event-list.ts";
+import { hidesMinorEvents, type EventList } from "./event-list.ts";
 import { rowsWithPlans } from "./plan-rows.ts";
 import type { Playhead } from "./playhead.ts";
 import { ChangeTracker } from "./change-tracker.ts";

@@ -40,10 +40,14 @@ import {
 } from "../../../trace/index.ts";
 import type { EpisodeRow } from "../../panel/index.ts";
 import { attemptText, joinWithAnd, namesOrCount } from "../../wording/index.ts";
-import { byMemberOrder, commandText, type FormatContext } from "../../wording/sentences/index.ts";
+import {
+  byMemberOrder,
+  commandText,
+  eventLineText,
+  type FormatContext,
+} from "../../wording/sentences/index.ts";
 import { isDropOnCutLink } from "./drop-on-cut-link.ts";
 import type { EntryNames } from "./entry-names.ts";
-import { eventLineText } from "./event-line.ts";
 import { areLinkEvents } from "./link-lines.ts";
 import { claiming, type RowText } from "./row-claim.ts";
 import { textWithReason } from "./row-reasons.ts";

@@ -3,13 +3,16 @@ import type { History } from "../../../run/history/index.ts";
 import { maxEventLines, traitsOf, type EventLine, type SourceInfo } from "../../panel/index.ts";
 import type { MessageId, TraceEvent } from "../../../trace/index.ts";
 import {
+  eventLineText,
+  eventLookOf,
+  isInternalEvent,
+  isMinorEvent,
+  isUserAction,
   overwrittenCommandsText,
   replaceIdsWithNames,
   type FormatContext,
 } from "../../wording/sentences/index.ts";
 import { areLinkEvents, formatLinkChanges, isSameNetworkChange } from "./link-lines.ts";
-import { eventLineText, eventLookOf, routineEventIcon } from "./event-line.ts";
-import { hidesMinorEvents, isMinorEvent } from "./event-details.ts";
 import type { ListedEvents } from "./print-feed.ts";
 
 /** How many lines the list has before the shown moment, and after it if that moment is in the past. */
@@ -86,7 +89,10 @@ export class EventList {
     const [line] = this.#line(event);
     if (line !== undefined) return line;
     const text = eventLineText(event, this.#messageOf, this.#format);
-    return { seq, time: event.time, icon: routineEventIcon(event), text, section: "" };
+    const icon = this.#isMidNetworkChange(event)
+      ? "note"
+      : eventLookOf(event, this.#messageOf).icon;
+    return { seq, time: event.time, icon, text, section: "" };
   }
 
   /** The moment up to which the panel is sent lines. */
@@ -131,7 +137,7 @@ export class EventList {
 
   #hasLine(event: TraceEvent): boolean {
     if (this.#findingsBySeq.has(event.seq)) return true;
-    return eventLookOf(event, this.#messageOf) !== null && !this.#isMidNetworkChange(event);
+    return eventLookOf(event, this.#messageOf).isListed && !this.#isMidNetworkChange(event);
   }
 
   /**
@@ -184,17 +190,15 @@ export class EventList {
       const text = replaceIdsWithNames(finding.text, this.#format);
       return [{ ...at, icon: "finding", text, section: finding.section }];
     }
-    const look = eventLookOf(event, this.#messageOf);
-    if (look === null || this.#isMidNetworkChange(event)) return [];
+    const { isListed, ...look } = eventLookOf(event, this.#messageOf);
+    if (!isListed || this.#isMidNetworkChange(event)) return [];
     const replaced = this.#history
       .replacedBetween(event.seq, at.seq)
       .map((replacement) => overwrittenCommandsText(replacement, this.#format));
     // The line of a deletion would only repeat this, without naming the commands.
     const own = replaced.length > 0 && event.kind === "truncated" ? [] : [this.#textOf(event)];
     const text = [...replaced, ...own].join(" ");
-    const isInternal =
-      event.kind === "nodeAdded" ||
-      (event.kind === "noticed" && event.notice.kind === "logFileBegins");
+    const isInternal = isInternalEvent(event);
     const isAction = isUserAction(event);
     const line = {
       ...at,
@@ -220,18 +224,7 @@ export class EventList {
   }
 }
 
-/** The outcome of an action carries its id too, but may come much later. */
-function isUserAction(event: TraceEvent): boolean {
-  switch (event.kind) {
-    case "requested":
-    case "readRequested":
-      return true;
-    case "answered":
-    case "unanswered":
-    case "transferEnded":
-    case "membershipEnded":
-      return false;
-    default:
-      return "action" in event && typeof event.action === "string";
-  }
+/** Whether the list of events begins without its details. The tour may be about any line. */
+export function hidesMinorEvents(source: SourceInfo): boolean {
+  return !source.isGuided && traitsOf(source).hidesMinorEvents;
 }

@@ -1,7 +1,10 @@
 import { shortened, valueText } from "../../../cluster/index.ts";
-import { firstDifference, lastIndex, termAt, type Message } from "../../../raft/index.ts";
+import type { Message } from "../../../raft/index.ts";
 import type { History } from "../../../run/history/index.ts";
 import {
+  appendReasonOf,
+  logRewriteOf,
+  termReasonOf,
   voteReasonOf,
   type EventOf,
   type NodeStep,
@@ -135,16 +138,17 @@ function stepDownText(
 /** Undefined if the message has had none of these effects. */
 function receiptClause(
   message: Message,
-  { before, after }: NodeStep,
+  step: NodeStep,
   { nameOf }: FormatContext,
 ): RowText | undefined {
-  if (message.term < before.currentTerm) return claiming("oldTerm", "its term is too old");
+  const { before, after } = step;
+  if (termReasonOf(step, message) === "older") return claiming("oldTerm", "its term is too old");
   if (message.kind === "AppendEntries") {
-    const { prevLogIndex, prevLogTerm } = message;
-    if (prevLogIndex >= before.log.start && termAt(before.log, prevLogIndex) !== prevLogTerm)
+    if (appendReasonOf(step, message).kind !== "accepted")
       return claiming("noMatch", "no match, so it refuses");
-    if (after.log === before.log) return claiming("logStays", "no conflict, so its log stays");
-    return firstDifference(before.log, after.log) <= lastIndex(before.log)
+    const rewrite = logRewriteOf(step);
+    if (rewrite === undefined) return claiming("logStays", "no conflict, so its log stays");
+    return rewrite.hasDeleted
       ? claiming("replaces", "it replaces entries")
       : claiming("appends", "it appends entries");
   }

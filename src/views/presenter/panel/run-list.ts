@@ -2,9 +2,8 @@ import { shortened } from "../../../cluster/index.ts";
 import { isPlanMove, type History } from "../../../run/history/index.ts";
 import type { TraceEvent } from "../../../trace/index.ts";
 import type { RunPicture } from "../../panel/index.ts";
-import type { FormatContext } from "../../wording/sentences/index.ts";
+import { eventLineText, type FormatContext } from "../../wording/sentences/index.ts";
 import { isDropOnCutLink } from "./drop-on-cut-link.ts";
-import { eventLineText } from "./event-line.ts";
 
 /**
  * A run that can be shown: the run of a cluster, or a branch that continues from a moment of

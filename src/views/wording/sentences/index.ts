@@ -1,7 +1,17 @@
 export { clientResponseText, membershipText, transferText } from "./response-text.ts";
 export { commandText, configurationText, entryText, shortEntryText } from "./entry-text.ts";
 export { entryProblemText, objectEntryExample } from "./entry-problem-text.ts";
-export { eventLevelOf, eventText, isSuccessResponse, type EventLevel } from "./event-text.ts";
+export {
+  eventLevelOf,
+  eventLineText,
+  eventLookOf,
+  eventText,
+  isInternalEvent,
+  isMinorEvent,
+  isSuccessResponse,
+  isUserAction,
+  type EventLevel,
+} from "./event-text.ts";
 export { failureText, ownerText } from "./failure-text.ts";
 export { dropText, messageFields, messageLabel } from "./message-text.ts";
 export { forecastTexts } from "./forecast-texts.ts";

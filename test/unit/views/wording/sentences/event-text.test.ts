@@ -1,6 +1,11 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { eventText, eventLevelOf } from "../../../../../src/views/wording/sentences/event-text.ts";
+import type { TraceEvent } from "../../../../../src/trace/index.ts";
+import {
+  eventText,
+  eventLevelOf,
+  eventLookOf,
+} from "../../../../../src/views/wording/sentences/event-text.ts";
 import { events, format } from "../../presenter/faulty-cluster.ts";
 
 test("every event of a stormy cluster is a sentence that names its node", () => {
@@ -38,4 +43,18 @@ test("what a reader of the output sees at the default level is what changes a cl
   for (const kind of ["sent", "received", "woke", "saved", "committed"] as const) {
     assert(!shown.has(kind), kind);
   }
+});
+
+test("a refused vote names both rules that may be its reason: the vote of the term, and the log", () => {
+  const message = { kind: "RequestVoteReply", term: 2, voteGranted: false } as const;
+  const sent = { kind: "sent", id: 1, arrival: null } as const;
+  const route = { from: "n1", to: "n2" };
+  const event: TraceEvent = {
+    seq: 0,
+    time: 0,
+    node: "n1",
+    ...sent,
+    message: { ...message, ...route },
+  };
+  assert.equal(eventLookOf(event, () => undefined).section, "§5.2, §5.4");
 });

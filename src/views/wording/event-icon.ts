@@ -1,0 +1,20 @@
+/** The icons of the list of events. */
+export type EventIcon =
+  | "crash"
+  | "start"
+  | "timeout"
+  | "vote"
+  | "leader"
+  | "send"
+  | "receive"
+  | "lost"
+  | "store"
+  | "commit"
+  | "apply"
+  | "client"
+  | "refuse"
+  | "cut"
+  | "clock"
+  | "term"
+  | "finding"
+  | "note";

@@ -60,7 +60,7 @@ export { printedFilesIn } from "./pastes/printed-files.ts";
 export { realFileOf } from "./documents/part-origin.ts";
 export { doubtsAbout } from "./rules/doubts.ts";
 export { verdictsOfFiles, type FileVerdict } from "./file-verdicts.ts";
-export { accountsOf, type FileAccount, type LineOutcome } from "./rules/line-account.ts";
+export { accountsOf, type FileAccount } from "./rules/line-account.ts";
 export { formatSkippedLines } from "./rules/skipped-lines-text.ts";
 export { quickFixesAt } from "./editor/quick-fix.ts";
 export { findRoleWords, hasRaftWords, hasTermsAndRoles } from "./editor/raft-words.ts";

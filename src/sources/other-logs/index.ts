@@ -18,20 +18,11 @@ export {
   formatLeadershipCount,
   leaderSummaryLines,
   summarizeLeaders,
-  type LeaderSummary,
 } from "./result/leader-summary.ts";
-export {
-  leadsAtEnd,
-  type LeadershipEnding,
-  type TimeWithoutLeader,
-} from "./result/leadership-endings.ts";
+export { leadsAtEnd, type LeadershipEnding } from "./result/leadership-endings.ts";
 export { historyGapText } from "./result/gap-text.ts";
 export { formatLogLocation, lineKey } from "./lines/log-location.ts";
-export {
-  formatLeaderChangeClue,
-  LeaderChangeClueFinder,
-  type LeaderChangeClue,
-} from "./result/leader-change-clues.ts";
+export { formatLeaderChangeClue, LeaderChangeClueFinder } from "./result/leader-change-clues.ts";
 export { hoverOfLabLog } from "./editor/hover.ts";
 export {
   findReceiveLines,
@@ -46,7 +37,7 @@ export {
   leaderHistoriesIn,
   type LeaderHistory,
 } from "./leaders/leader-history.ts";
-export { countGaps, isSameGap, type GapEvidence, type HistoryGap } from "./leaders/gaps.ts";
+export { countGaps, isSameGap } from "./leaders/gaps.ts";
 export type { UnrecognisedForm } from "./lines/unrecognised-lines.ts";
 export {
   successionOf,
@@ -72,7 +63,6 @@ export {
   formatDurationRange,
   formatLogDuration,
   logTimeText,
-  periodText,
 } from "./lines/format-time.ts";
 export { statementText } from "./lines/statement-text.ts";
 export type { Statement, StatementAtLine, PrintedState } from "./lines/statement.ts";

@@ -1,5 +1,6 @@
 import { constants, type Stats } from "node:fs";
 import { lstat, open, readdir, type FileHandle } from "node:fs/promises";
+import { errorName } from "../../../cluster/index.ts";
 import { runInTimeSlices, TimeSlicer, encodingOf } from "../../../platform/index.ts";
 import { listFolder, retryRead } from "../../../platform/node/index.ts";
 import {
@@ -55,7 +56,7 @@ export async function labFilesIn(folder: string): Promise<LabFileListing> {
   try {
     all = await readdir(folder);
   } catch (error) {
-    if (codeOf(error) === "ENOENT") return { names: [], left: [] };
+    if (errorName(error) === "ENOENT") return { names: [], left: [] };
     throw error;
   }
   const ours = all.filter(isLabFileName).toSorted();
@@ -104,7 +105,7 @@ export async function readLabFile(path: string): Promise<LabFileReadResult> {
     const read = await readPieces(await retryRead(path, () => open(path, openFlags)));
     return "kind" in read ? noticeOf(read) : await decode(read.pieces, read.modified);
   } catch (error) {
-    const code = codeOf(error);
+    const code = errorName(error);
     if (code === "ENOENT" || code === "ENOTDIR") return { kind: "missing" };
     // The file was replaced by a link after `lstat`.
     if (code === "ELOOP") return noticeOf({ kind: "notAFile", what: "symbolicLink" });
@@ -170,10 +171,6 @@ function noticeAbout(found: Stats): FileNotice | null {
 
 function noticeOf(notice: FileNotice): LabFileReadResult {
   return { kind: "notice", notice };
-}
-
-function codeOf(error: unknown): string {
-  return error instanceof Error && "code" in error ? String(error.code) : "unknown error";
 }
 
 /**

@@ -7,7 +7,6 @@ declare module "yauzl" {
     readonly fileName: Buffer;
     readonly generalPurposeBitFlag: number;
     readonly uncompressedSize: number;
-    readonly extraFields: readonly { readonly id: number; readonly data: Buffer }[];
     isEncrypted(): boolean;
     canDecodeFileData(): boolean;
   }

@@ -18,6 +18,7 @@ import { iconFont } from "./tools/build/icon-font.ts";
 import { buildLibrary } from "./tools/build/library.ts";
 import { noticesFor, packagesOf } from "./tools/build/notices.mjs";
 import { watchBuilds } from "./tools/build/watch-builds.ts";
+import { bundledReportStyles, reportStylesModule } from "./tools/build/report-styles.ts";
 import { browserTargets, onlyTemplatesOfLit, webPage } from "./tools/build/web-page.ts";
 
 const root = import.meta.dirname;
@@ -75,10 +76,9 @@ const holdForeignCode: Plugin = {
       const contents = `export const shimText = async () => ${JSON.stringify(text)};`;
       return { ...(await inPlaceOf(path, contents)), watchFiles: [shim] };
     });
-    setup.onLoad({ filter: /[/\\]html-styles\.ts$/ }, async ({ path }) => {
-      const styles = join(dirname(path), "report.css");
-      const contents = `export const reportCss = ${JSON.stringify(await readFile(styles, "utf8"))};`;
-      return { ...(await inPlaceOf(path, contents)), watchFiles: [styles] };
+    setup.onLoad({ filter: reportStylesModule }, async ({ path }) => {
+      const { contents, watchFiles } = await bundledReportStyles(path);
+      return { ...(await inPlaceOf(path, contents)), watchFiles };
     });
     setup.onLoad({ filter: /[/\\]lab[/\\]parser-wasm\.ts$/ }, ({ path }) => {
       const contents = `import runtime from "web-tree-sitter/web-tree-sitter.wasm";

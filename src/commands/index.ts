@@ -75,7 +75,7 @@ export { Lab, type LabState } from "./lab/lab.ts";
 export { OpenRuns, type ShownRun } from "./lab/open-runs.ts";
 export { kindOfOtherRun, type OtherRunKind } from "./lab/other-run.ts";
 export { Panel, type Guide } from "./lab/panel.ts";
-export { rootRunOf, runNotice, type RunNotice } from "./lab/run-notice.ts";
+export { ownRun, rootRunOf, runNotice, type RunNotice } from "./lab/run-notice.ts";
 export { runName } from "./lab/run-name.ts";
 export {
   runningCluster,
@@ -93,7 +93,11 @@ export {
 } from "./saved/saved-runs.ts";
 export { pickScenario, scenarioHeadings, type OfferedScenario } from "./scenarios/pick-scenario.ts";
 export { playScenarioFile, type OpenPuzzle } from "./scenarios/play-scenario-file.ts";
-export { repeatSimulation, type RepeatSimulationOptions } from "./simulation/repeat-simulation.ts";
+export {
+  repeatSimulation,
+  startOwnSimulation,
+  type RepeatSimulationOptions,
+} from "./simulation/repeat-simulation.ts";
 export { isRule, maxSeed, toSimulationArgument } from "./simulation/simulation-choices.ts";
 export { isTiming, timingNames } from "./simulation/timings.ts";
 export {

@@ -1,10 +1,8 @@
 import { basename, join } from "node:path";
 import type { Preset } from "../../src/cluster/index.ts";
 import { runningCluster, type RunningCluster } from "../../src/commands/index.ts";
-import {
-  currentClusterStatus,
-  runInMemory,
-} from "../../src/features/teaching/vscode/checklist/cluster-status.ts";
+import { currentClusterStatus } from "../../src/features/teaching/checklist/cluster-status.ts";
+import { runInMemory } from "../../src/features/teaching/vscode/checklist/run-in-memory.ts";
 import { Refresher } from "../../src/features/teaching/vscode/checklist/refresher.ts";
 import { firstDifference, lastIndex } from "../../src/raft/index.ts";
 import { NodeOutput } from "../../src/run/node-output/index.ts";

@@ -509,7 +509,7 @@ const featureLayers: readonly Layer[] = [
   },
   {
     folder: "features/teaching/commands",
-    job: "the commands of the tour and the practice, in any host",
+    job: "the commands of the tour, the practice and the list, in any host",
     imports: [
       ...core,
       "run",
@@ -517,6 +517,7 @@ const featureLayers: readonly Layer[] = [
       "views/panel",
       "views/presenter",
       "commands",
+      "features/teaching/checklist",
       "features/teaching/pages/practice",
       "features/teaching/tour",
       "features/teaching/puzzles",

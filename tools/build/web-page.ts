@@ -2,9 +2,11 @@
 import { createHash } from "node:crypto";
 import { readdir, readFile } from "node:fs/promises";
 import { basename, join } from "node:path";
-import { build, transform, type Metafile } from "esbuild";
+import { build, transform, type BuildOptions, type Plugin } from "esbuild";
 import manifest from "../../package.json" with { type: "json" };
 import { codicons, iconStyles } from "./icon-font.ts";
+import { lazyScriptName, mainAndLazyScripts } from "./lazy-chunks.ts";
+import { bundledReportStyles, reportStylesModule } from "./report-styles.ts";
 import { noticesFor, packagesOf } from "./notices.mjs";
 import { sharedScript, useSharedModules } from "./shared-modules.ts";
 import { contributedToPanel } from "./web-menus.ts";
@@ -20,10 +22,13 @@ const description =
 /** The main module of lit also has the web components, which we do not use, and which no minifier removes. */
 export const onlyTemplatesOfLit = { lit: "lit-html" };
 
+const frames = ["panel", "practice", "checklist"];
+
 export async function webPage(): Promise<string> {
-  const { texts, metafile } = await bundled();
+  const { texts, inputs } = await bundled();
   const textOf = (name: string) => texts.get(name) ?? "";
-  const [shared, script] = [await sharedScript(browserTargets), textOf("shell.js")];
+  const shared = await sharedScript(browserTargets);
+  const [script, lazy] = [textOf("shell.js"), textOf(lazyScriptName)];
   const icons = await transform(await iconStyles([...texts.values()].join("\n")), {
     loader: "css",
     minify: true,
@@ -31,7 +36,7 @@ export async function webPage(): Promise<string> {
   const parts = new Map([
     ["shared.css", icons.code + textOf("theme.css") + ownColours()],
     ["scenarios.json", await scenarioTexts()],
-    ...["shell.css", "panel.css", "panel.js", "practice.css", "practice.js"].map(
+    ...["shell.css", ...frames.flatMap((name) => [`${name}.css`, `${name}.js`])].map(
       (name) => [name, textOf(name)] as const,
     ),
   ]);
@@ -41,7 +46,7 @@ export async function webPage(): Promise<string> {
       .join(" ");
   const policy = [
     "default-src 'none'",
-    `script-src ${hashOf(shared)} ${hashOf(script)} ${hashes(".js", shared)}`,
+    `script-src ${hashOf(shared)} ${hashOf(script)} ${hashOf(lazy)} ${hashes(".js", shared)}`,
     `style-src ${hashOf(textOf("unready.css"))} ${hashes(".css")}`,
     // The thread that draws a picture. This policy holds there too.
     "worker-src blob:",
@@ -51,8 +56,8 @@ export async function webPage(): Promise<string> {
     "base-uri 'none'",
     "form-action 'none'",
   ].join("; ");
-  const notices = await noticesFor(packagesOf([codicons, ...Object.keys(metafile.inputs)]));
-  const inert = [...parts, ["notices.txt", notices] as const].map(
+  const notices = await noticesFor(packagesOf([codicons, ...inputs]));
+  const inert = [...parts, [lazyScriptName, lazy] as const, ["notices.txt", notices] as const].map(
     ([name, text]) => `<script type="text/plain" id="${name}">${inScript(text)}</script>`,
   );
   // The scripts must come last. From a disk, Chromium may give a very early script an empty `localStorage` that
@@ -86,33 +91,59 @@ ${inert.join("\n")}
 `;
 }
 
-async function bundled(): Promise<{ texts: ReadonlyMap<string, string>; metafile: Metafile }> {
-  const { outputFiles, metafile } = await build({
+const holdReportStyles: Plugin = {
+  name: "report styles",
+  setup: (bundler) =>
+    bundler.onLoad({ filter: reportStylesModule }, ({ path }) => bundledReportStyles(path)),
+};
+
+async function bundled(): Promise<{
+  texts: ReadonlyMap<string, string>;
+  inputs: readonly string[];
+}> {
+  const options = {
     absWorkingDir: root,
     bundle: true,
-    format: "iife",
     platform: "browser",
     target: browserTargets,
-    entryPoints: [
-      { in: "src/entries/web/main.ts", out: "shell" },
-      { in: "media/web.css", out: "shell" },
-      { in: "media/web/shared.css", out: "theme" },
-      { in: "media/web/unready.css", out: "unready" },
-      { in: "tools/pictures/web-panel.cjs", out: "panel" },
-      { in: "media/panel.css", out: "panel" },
-      { in: "src/features/teaching/pages/practice/main.ts", out: "practice" },
-      { in: "media/practice.css", out: "practice" },
-    ],
     define: { contributedToPanel: JSON.stringify(contributedToPanel()) },
     alias: onlyTemplatesOfLit,
-    plugins: [useSharedModules],
+    plugins: [useSharedModules, holdReportStyles],
     outdir: "out",
     write: false,
     minify: true,
     metafile: true,
     logLevel: "warning",
-  });
-  return { texts: new Map(outputFiles.map(({ path, text }) => [basename(path), text])), metafile };
+  } satisfies BuildOptions;
+  const [shell, others] = await Promise.all([
+    build({
+      ...options,
+      format: "esm",
+      splitting: true,
+      entryPoints: [{ in: "src/entries/web/main.ts", out: "shell" }],
+    }),
+    build({
+      ...options,
+      format: "iife",
+      entryPoints: [
+        { in: "media/web.css", out: "shell" },
+        { in: "media/web/shared.css", out: "theme" },
+        { in: "media/web/unready.css", out: "unready" },
+        { in: "tools/pictures/web-panel.cjs", out: "panel" },
+        { in: "media/panel.css", out: "panel" },
+        { in: "src/features/teaching/pages/practice/main.ts", out: "practice" },
+        { in: "media/practice.css", out: "practice" },
+        { in: "src/features/teaching/pages/checklist/main.ts", out: "checklist" },
+        { in: "media/checklist.css", out: "checklist" },
+      ],
+    }),
+  ]);
+  const { main, lazy } = await mainAndLazyScripts("shell.js", shell, browserTargets);
+  const texts = new Map(others.outputFiles.map(({ path, text }) => [basename(path), text]));
+  return {
+    texts: texts.set("shell.js", main).set(lazyScriptName, lazy),
+    inputs: [shell, others].flatMap(({ metafile }) => Object.keys(metafile.inputs)),
+  };
 }
 
 /** The extension's icon, in a blue that light and dark tabs both show. */

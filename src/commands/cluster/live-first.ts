@@ -29,11 +29,11 @@ export function contentSeenBy({ caller, panel }: CallContext): PanelContentKind 
  * takes the first answer, and only a user who acts on the panel itself is likely to mean its moment.
  */
 export async function chooseBranchOrPresent(
-  { isSimulated, isOwnProgram }: RunningCluster,
-  { host, caller }: CallContext,
+  running: RunningCluster,
+  { host, lab, caller }: CallContext,
   closeSignal: AbortSignal,
 ): Promise<"branch" | "present" | undefined> {
-  if (isSimulated) return "branch";
+  if (running.isSimulated && running !== lab.latestStarted) return "branch";
   const branch = {
     label: "At the Moment Shown",
     description: "in a simulated branch; your cluster is not changed",
@@ -46,7 +46,7 @@ export async function chooseBranchOrPresent(
   } as const;
   const question = { title: "The panel shows the past", placeholder: "When should this happen?" };
   const both = caller === "panel" ? [branch, present] : [present, branch];
-  const items = isOwnProgram ? [present] : both;
+  const items = running.isOwnProgram ? [present] : both;
   return (await host.pickOne({ ...question, items, active: undefined, closeSignal }))?.where;
 }
 

@@ -74,7 +74,7 @@ export class Lab {
     return this.#front ?? this.#latest;
   }
 
-  /** The cluster that the user started; the last one if none runs. Never a simulated one. */
+  /** The cluster that the user started; the last one if none runs. Only in the web page is it simulated. */
   get latestStarted(): RunningCluster | undefined {
     return this.#latest;
   }
@@ -188,7 +188,8 @@ export class Lab {
   async #open({ open, signal }: StartOptions): Promise<RunningCluster> {
     const running = await open(AbortSignal.any([signal, this.#closing.signal]));
     this.#latest = running;
-    this.runs.add({ name: "Your Cluster", run: running.run, running, origin: null });
+    const kind = running.isSimulated && { isOwnSimulation: true as const };
+    this.runs.add({ name: "Your Cluster", run: running.run, running, origin: null, ...kind });
     this.#setState({ kind: "running", running });
     this.follow(running);
     return running;

@@ -186,12 +186,12 @@ export abstract class Panel {
 
   /** Shows one of the open runs. If it is that of a simulated cluster, commands then act on this cluster. */
   showRun({ running, run }: ShownRun): void {
-    if (running !== null && running.isSimulated && !running.watch.isEnded) {
-      this.showOtherRun(undefined);
-      this.#lab.bringToFront(running);
-    } else if (running !== null && running === this.#lab.latestStarted) {
+    if (running !== null && running === this.#lab.latestStarted) {
       this.showOtherRun(undefined);
       this.#lab.bringToFront(undefined);
+    } else if (running !== null && running.isSimulated && !running.watch.isEnded) {
+      this.showOtherRun(undefined);
+      this.#lab.bringToFront(running);
     } else this.showOtherRun(run);
     this.show();
   }

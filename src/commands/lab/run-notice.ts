@@ -33,6 +33,7 @@ export function runNotice(
   const isEarlier = shown?.running?.isSimulated === false && shown !== own;
   if (isEarlier && own !== undefined) return inPlaceOf(own, shown.name);
   if (kind !== null) return otherRunNotice(kind);
+  if (shown !== undefined && shown === own) return undefined;
   if (run?.control === undefined || run.description.about?.kind !== "simulation") return undefined;
   const name = `${shown?.name ?? "Simulation"} (simulated)`;
   if (own !== undefined) return inPlaceOf(own, name);

@@ -30,7 +30,7 @@ export async function playFuture(
   const { host, lab, panel } = context;
   const { run, session } = panel;
   if (run === undefined || session === undefined) return refuseWithoutPlan(host);
-  const goesOn = run === lab.running?.run && lab.running.isSimulated && !session.isPast;
+  const goesOn = run === lab.running?.run && lab.running === lab.front && !session.isPast;
   if (!goesOn) {
     const { selection } = session;
     const seq = momentBetweenTurns(session.seq, run.history);

@@ -2,6 +2,7 @@ import { TimeSlicer } from "../../platform/index.ts";
 import type { Run } from "../../run/index.ts";
 import {
   recipeOfScript,
+  simulationSource,
   type Script,
   type ScriptLimits,
   type SimulatorOptions,
@@ -9,6 +10,7 @@ import {
 import type { SimulationArgument } from "../host/arguments.ts";
 import type { CommandContext } from "../lab/command.ts";
 import type { ShownRun } from "../lab/open-runs.ts";
+import { runningCluster, type RunningCluster } from "../lab/running-cluster.ts";
 import { addOriginalRun, nextBranchName, recipeAt } from "./branch-run.ts";
 import { hostSimulation } from "./host-simulation.ts";
 import { resolveSimulationOptions } from "./simulation-choices.ts";
@@ -105,7 +107,28 @@ async function optionsFor(
   return (await recipeAt({ run, running: null, origin: null }, seq, seed, isExact)).options;
 }
 
-async function recipeFor(options: SimulatorOptions, repetition: RepeatSimulationOptions) {
+type Repetition = Pick<RepeatSimulationOptions, "script" | "limits" | "signal" | "progress">;
+
+/**
+ * Repeats a new simulation as the user's own cluster, for a host that has no real ones. Undefined if it is too large.
+ * Rejects if it is aborted.
+ */
+export async function startOwnSimulation(
+  repetition: Repetition & { readonly start: SimulationArgument },
+  { host, lab }: Pick<CommandContext, "host" | "lab">,
+): Promise<RunningCluster | undefined> {
+  const { start, signal } = repetition;
+  const options = await optionsFor({ kind: "new", ...start }, host);
+  const found = options && (await recipeFor(options, repetition));
+  if (found === undefined) return undefined;
+  const source = simulationSource(found.recipe, [], undefined, 0);
+  const open = () => Promise.resolve(runningCluster(source, null));
+  const running = await lab.start({ open, signal });
+  await source.begun;
+  return running;
+}
+
+async function recipeFor(options: SimulatorOptions, repetition: Repetition) {
   const { script, limits, signal, progress } = repetition;
   const end = script.actions.at(-1)?.time ?? 0;
   const slicer = new TimeSlicer(() => signal.throwIfAborted());

@@ -42,10 +42,15 @@ const features: { readonly course?: PageCourse } = {
 };
 const { course } = features;
 const scenarios = new WebScenarios(context, course?.practice);
-for (const item of [course?.tourButton, scenarios.section, course?.practiceButton]) {
+for (const item of [
+  course?.tourButton,
+  scenarios.section,
+  course?.practiceButton,
+  course?.labButton,
+]) {
   if (item !== undefined) shell.add(item);
 }
-const landingPage = new LandingPage(context);
+const landingPage = new LandingPage(context, course?.labButton);
 registerSavedRunCommands(context);
 installMenusAndKeys(context);
 host.offer({ "raftLab.exportPicture": downloadPicture }, context);
@@ -56,6 +61,7 @@ installDeepLinks(context, {
   lessonOf: (run) => scenarios.nameOf(run),
   exercise: () => course?.exercise(),
   onDidPractise: (listener) => course?.onDidPractise(listener),
+  showLab: () => course?.showLab() ?? Promise.resolve(false),
   showTask: () => course?.showTask() ?? Promise.resolve(false),
   showLandingPage: () => landingPage.open(),
   showOwnRun: () => showEmbeddedRun(context),

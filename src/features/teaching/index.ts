@@ -2,7 +2,7 @@
 // `vscode/teaching-in-window.ts` and `web/teaching-in-page.ts`.
 //
 // - The lab (docs/lab.md, docs/marking.md): `report/` writes a student's report, and `marking/` marks a class.
-//   `checklist/` uses that marking to show a student how far they are.
+//   `checklist/` uses that marking to show a student how far they are. `web/lab/` joins them in the web page.
 // - Practice: `tour/`, `puzzles/` and `questions/` are made from simulations, which `board/` describes.
 //   `answers/` stores what a student did, and `practice/` joins everything into a course.
 //

@@ -14,8 +14,5 @@ export interface CliFeature {
     terminal: Terminal,
   ) => Promise<Run | number>;
   /** Reads the task of `raft-lab page --task`, and returns the files for the page. */
-  readonly loadTaskFilesForPage?: (
-    path: string,
-    terminal: Terminal,
-  ) => Promise<ReadonlyMap<string, string>>;
+  readonly loadTaskFilesForPage?: (path: string) => Promise<ReadonlyMap<string, string>>;
 }

@@ -31,8 +31,8 @@ With RUN, the page opens on that run, so you can send it to anybody. RUN is a sa
 the page will contain lines of your code or your prints, the command says so first.
 
   --out FILE    the page to write
-  --task FILE   include the puzzles and questions of this task, without their solutions;
-                students download their answers, and raft-lab mark marks them
+  --task FILE   offer this task in place of the ready-made lab, without its solutions;
+                each student downloads one file, and raft-lab mark marks them
   --force       replace FILE
 
 Exits with 0 if the page is written, 3 if RUN has no run and no log, and 2 otherwise.
@@ -71,7 +71,7 @@ async function page(
       `${plainPageName} is missing beside this program. Install Raft Lab again`,
     );
   }
-  const course = task === undefined ? undefined : await loadCourse(task, terminal, features);
+  const course = task === undefined ? undefined : await loadCourse(task, features);
   const run =
     positionals.length === 0 ? undefined : await loadRunForPage(positionals, terminal, features);
   if (typeof run === "number") return run;
@@ -89,14 +89,10 @@ async function page(
   }
 }
 
-function loadCourse(
-  task: string,
-  terminal: Terminal,
-  features: readonly CliFeature[],
-): Promise<PageContent["course"]> {
+function loadCourse(task: string, features: readonly CliFeature[]): Promise<PageContent["course"]> {
   const load = features.find((feature) => feature.loadTaskFilesForPage)?.loadTaskFilesForPage;
   if (load === undefined) throw new UsageError("this build of Raft Lab cannot read tasks");
-  return load(task, terminal);
+  return load(task);
 }
 
 /** Says what the page will show of the user's program, and returns the run as it goes into the page. */

@@ -2,4 +2,4 @@
 // read every wording that was released.
 
 export { NodeOutput } from "./node-output.ts";
-export type { NodeOutputLine, OutputLineCategory } from "./line.ts";
+export { formatNodeOutputLine, type NodeOutputLine, type OutputLineCategory } from "./line.ts";

@@ -10,6 +10,7 @@ export {
   embeddedFiles,
   embeddedRunName,
   embeddedTaskRunName,
+  embedFileAsHtml,
   embedLimits,
   hasOmittedFiles,
   htmlOfReport,
@@ -21,7 +22,7 @@ export {
 } from "./packed/embedded-files.ts";
 export { listRunBackups } from "./node/run-backups.ts";
 export { isReportAt, mayHoldRunAt, openRun } from "./node/open-run.ts";
-export { embedFileAsHtml, embedInPage, TooLargeForPage, type PageContent } from "./node/pack.ts";
+export { embedInPage, TooLargeForPage, type PageContent } from "./node/pack.ts";
 export { RunStorage } from "./node/run-storage.ts";
 export { saveRun } from "./node/save-run.ts";
 export { listClusterHistoryFiles, readClusterId } from "./node/cluster-history-folder.ts";

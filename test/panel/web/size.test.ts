@@ -6,9 +6,9 @@ import { gzipSync } from "node:zlib";
 import { codicons } from "../../../tools/build/icon-font.ts";
 import { addressOf, siteFolder, visitor } from "./site.ts";
 
-test("the page has at most 520 KB, gzipped", async () => {
+test("the page has at most 700 KB, gzipped", async () => {
   const bytes = gzipSync(await readFile(join(siteFolder, "raft-lab.html"))).length;
-  assert(bytes <= 520_000, `it has ${bytes} bytes`);
+  assert(bytes <= 700_000, `it has ${bytes} bytes`);
 });
 
 test("the page's own font draws each of its icons as the whole font does", async (context) => {

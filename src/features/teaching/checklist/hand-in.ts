@@ -80,6 +80,7 @@ function staleText(progress: LabProgress, report: ReportProgress): string | unde
     return `The report is out of date: it earns ${report.points} of ${maxPoints} points.`;
   }
   const lacksWork =
+    report.lacksEdits === true ||
     requirements.some(({ id, verdict }) => verdict === "met" && !report.met.includes(id)) ||
     (report.lacksCatchUp && catchUp === "caughtUp");
   if (earnsLess || lacksWork) return "The report is out of date: it lacks work that you have done.";

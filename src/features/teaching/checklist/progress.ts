@@ -40,7 +40,7 @@ export interface LabProgress {
   readonly answers: readonly LabAnswer[];
 }
 
-interface LabAnswer {
+export interface LabAnswer {
   readonly question: string;
   readonly answer: string;
   /** The cluster that the answer is about. Without one, it holds for any. */
@@ -96,6 +96,8 @@ export interface ReportProgress {
   readonly lacksCatchUp: boolean;
   /** True if the folder of the nodes now has another cluster, as after Start Over. */
   readonly isOfEarlierCluster: boolean;
+  /** True if the student has changed an answer that the report does not get by itself, as in the web page. */
+  readonly lacksEdits?: boolean;
   readonly hasName: boolean;
   readonly unanswered: number;
   /** False if the report lacks one of the teacher's questions. */

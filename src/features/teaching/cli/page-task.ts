@@ -2,36 +2,42 @@ import { createHash } from "node:crypto";
 import { isDeepStrictEqual } from "node:util";
 import { invariant } from "../../../raft/index.ts";
 import { parseScenario } from "../../../sources/scenario/index.ts";
-import { isPracticeOnly } from "../marking/index.ts";
+import { isPracticeOnly, type Task } from "../marking/index.ts";
 import { packTask } from "../practice/index.ts";
 import { UsageError } from "../../../hosts/cli/failure.ts";
 import { loadTaskFile } from "./task-file.ts";
-import type { Terminal } from "../../../hosts/cli/terminal.ts";
 
 /** What a student's page needs of the task in this file. */
-export async function loadTaskFilesForPage(
-  path: string,
-  { out }: Terminal,
-): Promise<ReadonlyMap<string, string>> {
+export async function loadTaskFilesForPage(path: string): Promise<ReadonlyMap<string, string>> {
   const whole = await loadTaskFile(path);
-  if (whole.practice === undefined) {
+  if (whole.nodes > maxNodes) {
     throw new UsageError(
-      `${path} has no "practice", so it names no puzzles and no questions. raft-lab mark --example shows how`,
+      `${path} asks for ${whole.nodes} nodes, but a cluster in the page has at most ${maxNodes}`,
     );
   }
-  if (!isPracticeOnly(whole)) {
-    out(
-      "The page contains only the task's puzzles and questions. For the cluster, students need VS Code.\n",
-    );
-  }
-  const puzzles = whole.practice.puzzles.map((puzzle) =>
+  const puzzles = whole.practice?.puzzles.map((puzzle) =>
     puzzle.text === undefined
       ? puzzle
       : { ...puzzle, text: withoutComments(withoutSolution(puzzle.text)) },
   );
-  const task = { puzzles, questions: whole.practice.questions };
-  const id = createHash("sha256").update(JSON.stringify(task)).digest("hex").slice(0, 16);
-  return packTask({ id, task });
+  const task = whole.practice
+    ? { puzzles: puzzles ?? [], questions: whole.practice.questions }
+    : null;
+  const lab = labTextOf(whole);
+  // Browsers store answers under this id. So it does not change with the lab beside the same exercises.
+  const named = JSON.stringify(task ?? lab);
+  return packTask({ id: createHash("sha256").update(named).digest("hex").slice(0, 16), task, lab });
+}
+
+const maxNodes = 9;
+
+function labTextOf(task: Task): string | undefined {
+  const { nodes, entries, questions, requirements } = task;
+  if (isPracticeOnly(task) && questions.length === 0) return undefined;
+  const points = Object.fromEntries(
+    requirements.flatMap((each) => (each.id === "practice" ? [] : [[each.id, each.points]])),
+  );
+  return JSON.stringify({ nodes, entries, points, questions });
 }
 
 function withoutSolution(text: string): string {

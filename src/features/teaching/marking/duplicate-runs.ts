@@ -10,7 +10,7 @@ export interface RunFingerprint {
   readonly log: string | null;
   /** The value that the student chose, as it stands in the log. */
   readonly value: string;
-  /** When the saved run began and ended; null if there is none, or it has no date. */
+  /** When the saved run began, and how it ended or which seed it has; null if there is none, or it has no date. */
   readonly run: string | null;
   /** The seed of a simulation, and the times of the student's actions. A link gives both to whoever opens it. */
   readonly moves?: string | null;
@@ -53,6 +53,8 @@ function spanOf({ about, history }: Extract<OpenedRun, { readonly kind: "run" }>
   const kind = about?.run?.kind;
   if (!about?.date || (kind !== "live" && kind !== "simulation" && kind !== "ownNodes"))
     return null;
+  // A copy of the page's lab may have been continued.
+  if (about.run?.kind === "simulation") return `${about.date} ${JSON.stringify(about.run.recipe)}`;
   const [last] = history.events(history.count - 1, history.count);
   return last === undefined ? null : `${about.date} ${last.seq} ${last.time}`;
 }
@@ -177,7 +179,7 @@ function marksOf({
   moves = null,
 }: RunFingerprint): readonly { mark: string; reason: string }[] {
   return [
-    { mark: run, reason: "Their saved runs begin and end in the same millisecond." },
+    { mark: run, reason: "Their saved runs begin in the same millisecond." },
     {
       mark: moves,
       reason: "Their simulations have the same seed, and the same actions at the same times.",

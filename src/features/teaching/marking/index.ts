@@ -5,7 +5,7 @@ export {
   type MarkedRequirement,
   type MarkedSubmission,
 } from "./marked-submission.ts";
-export { lineOfPuzzle, readTask, type TaskProblem } from "./read-task.ts";
+export { lineOfPuzzle, readTask, withPractice, type TaskProblem } from "./read-task.ts";
 export {
   checkSubmission,
   collectEvidence,
@@ -13,8 +13,16 @@ export {
   type CollectedEvidence,
   type SubmissionEvidence,
 } from "./check-submission.ts";
+export { markPracticeEvidence } from "./evidence/practice.ts";
 export { RunEvidence, type RunInFile } from "./evidence/run.ts";
-export { defaultTask, exampleTask, isPracticeOnly, type RequirementId, type Task } from "./task.ts";
+export {
+  defaultTask,
+  exampleTask,
+  isPracticeOnly,
+  requirementIds,
+  type RequirementId,
+  type Task,
+} from "./task.ts";
 export { classroom50Text, gradescopeText, missingForClassroom50 } from "./results/autograders.ts";
 export { answerSheetOf } from "./results/answer-sheet.ts";
 export { answersCsvText, csvText } from "./results/csv.ts";

@@ -1,6 +1,6 @@
 import * as v from "valibot";
 import { parseSettings, wholeNumberSchema, type Setting } from "../../../sources/settings/index.ts";
-import { customPuzzleId } from "../answers/index.ts";
+import { customPuzzleId, type PracticeTask } from "../answers/index.ts";
 import { listPracticeItems } from "./evidence/practice.ts";
 import { parsePoints, parsePracticeTask, quotedIds } from "./read-practice.ts";
 import { defaultTask, requirementIds, type Requirement, type Task } from "./task.ts";
@@ -74,9 +74,13 @@ function taskIn(root: Setting): Task {
       top("handout").read(v.array(v.pipe(v.string(), v.nonEmpty())), paths) ?? defaultTask.handout,
     questions: questionsIn(top("questions")) ?? defaultTask.questions,
   };
-  if (practice === undefined) return task;
+  return practice === undefined ? task : withPractice(task, practice);
+}
+
+/** All exercises together are one more requirement. */
+export function withPractice(task: Task, practice: PracticeTask): Task {
   const points = listPracticeItems(practice).reduce((sum, { most: max }) => sum + max, 0);
-  return { ...task, practice, requirements: [...requirements, { id: "practice", points }] };
+  return { ...task, practice, requirements: [...task.requirements, { id: "practice", points }] };
 }
 
 function numberIn(setting: Setting, min: number, max: number): number | undefined {

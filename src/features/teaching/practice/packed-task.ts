@@ -8,10 +8,14 @@ import { questionKinds } from "../questions/index.ts";
 export interface PackedTask {
   /** The same for the same task, and another one for any other. */
   readonly id: string;
-  readonly task: PracticeTask;
+  /** Null if the task has no puzzles and no practice questions. */
+  readonly task: PracticeTask | null;
+  /** The steps and the written questions, as JSON. Missing if the task has neither. */
+  readonly lab?: string | undefined;
 }
 
 const listName = "task.json";
+const labName = "lab.json";
 
 const listSchema = v.object({
   id: v.pipe(v.string(), v.maxLength(64)),
@@ -26,10 +30,8 @@ const listSchema = v.object({
 });
 
 /** The list of the exercises, and the text of each of the teacher's own puzzles under its id. */
-export function packTask({
-  id,
-  task: { puzzles, questions },
-}: PackedTask): ReadonlyMap<string, string> {
+export function packTask({ id, task, lab }: PackedTask): ReadonlyMap<string, string> {
+  const { puzzles = [], questions = [] } = task ?? {};
   const list = {
     id,
     puzzles: puzzles.map((each) => ({ id: each.id, points: each.points })),
@@ -38,7 +40,11 @@ export function packTask({
   const own = puzzles.flatMap((each) =>
     each.text === undefined ? [] : [[each.id, each.text] as const],
   );
-  return new Map([[listName, JSON.stringify(list)], ...own]);
+  return new Map([
+    [listName, JSON.stringify(list)],
+    ...own,
+    ...(lab === undefined ? [] : [[labName, lab] as const]),
+  ]);
 }
 
 /** Undefined if a file is missing or damaged. */
@@ -53,5 +59,7 @@ export function unpackTask(files: ReadonlyMap<string, string>): PackedTask | und
     else if (readLevel(text).kind === "level") puzzles.push({ ...puzzle, text });
     else return undefined;
   }
-  return { id, task: { puzzles, questions } };
+  const lab = files.get(labName);
+  const task = puzzles.length + questions.length === 0 ? null : { puzzles, questions };
+  return { id, task, ...(lab !== undefined && { lab }) };
 }

@@ -17,7 +17,7 @@ export interface PracticeOptions {
   /** The answers of a user who follows no course. */
   readonly ownStorage: AnswerStorage;
   /** True if students hand in a download. A finished task then leads to that, and not on through the course. */
-  readonly hasDownload?: boolean;
+  readonly hasDownload?: () => boolean;
   /** Looks at the workspace. `storage` is null unless the answers belong there. */
   readonly look: () => Promise<PracticeEnvironment & { readonly storage: AnswerStorage | null }>;
   /** Called after each step. The screen is the same object as before unless the page needs it. */
@@ -172,7 +172,7 @@ export class PracticeSession {
 
   #leadsToDownload(exercise: CourseExercise): boolean {
     const status = this.#status;
-    return this.#options.hasDownload === true && status.isTaskDone && status.isAsked(exercise);
+    return this.#options.hasDownload?.() === true && status.isTaskDone && status.isAsked(exercise);
   }
 
   #inTurn<Result>(step: () => Promise<Result>): Promise<Result> {

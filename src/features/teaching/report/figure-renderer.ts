@@ -1,15 +1,10 @@
 import type { Member } from "../../../cluster/index.ts";
-import {
-  messageWindow,
-  type DrawnPicture,
-  type PictureKind,
-  type PictureRequest,
-} from "../../../views/pictures/index.ts";
+import type { DrawnPicture, PictureKind, PictureRequest } from "../../../views/pictures/index.ts";
 import type { History } from "../../../run/history/index.ts";
 import { invariant, unreachable, type Millis } from "../../../raft/index.ts";
 import { PanelSession } from "../../../views/presenter/index.ts";
 import type { FormatContext } from "../../../views/wording/sentences/index.ts";
-import { stoppedSource } from "../../../views/panel/index.ts";
+import { messageWindow, stoppedSource } from "../../../views/panel/index.ts";
 import type { RunOrigin } from "../../../trace/index.ts";
 import type { Figure } from "./model.ts";
 

@@ -1,7 +1,7 @@
 import { objectText, shortened, type Member } from "../../../cluster/index.ts";
 import { slice, type LogIndex } from "../../../raft/index.ts";
 import type { FolderView } from "../../../sources/node-files/index.ts";
-import { logLine, storageText } from "../../../sources/live/index.ts";
+import { logLine, storageText } from "../../../sources/live/raftos/index.ts";
 import { formatLogLags, logLagsIn, nameOfNode } from "./log-lags.ts";
 import { moreLinesText } from "./node-output.ts";
 import type { FileComparison, FileRow } from "./model.ts";
@@ -56,7 +56,7 @@ export function storedNodeFiles(view: FolderView): readonly StoredNodeFiles[] {
 
 /** Makes the files that our nodes would write, from the state of each node at the end of the last run. */
 export function nodeFilesFromRun(
-  details: ReportDetails,
+  details: Pick<ReportDetails, "history" | "to" | "applied" | "installed">,
   members: readonly Member[],
 ): readonly StoredNodeFiles[] {
   const { history, to, applied, installed } = details;

@@ -15,6 +15,7 @@ import {
   type MessageId,
   type TraceEvent,
 } from "../../../trace/index.ts";
+import { AppliedIndexes } from "./applied-indexes.ts";
 import {
   momentSortKey,
   toReportedParts,
@@ -169,8 +170,7 @@ class Reader {
   readonly #starts: NodeMoment[] = [];
   readonly #incidents: Incident[] = [];
   readonly #partitions: ReportedPartition[] = [];
-  readonly #installed = new Map<NodeId, LogIndex>();
-  readonly #applied = new Map<NodeId, LogIndex>();
+  readonly #indexes = new AppliedIndexes();
   #part: ReportedPart;
   #newestWonTerm: Term = -1;
 
@@ -209,7 +209,7 @@ class Reader {
     for (const { id, role, life, lastApplied, currentTerm } of nodes) {
       this.#roles.set(id, life.kind === "running" ? role : "follower");
       this.#led.set(id, currentTerm);
-      this.#apply(id, lastApplied);
+      this.#indexes.noteApplied(id, lastApplied);
     }
     const leader = leaderIn(view);
     if (leader === undefined) return;
@@ -268,8 +268,8 @@ class Reader {
       starts: this.#starts,
       incidents: this.#incidents,
       partitions: this.#partitions,
-      installed: this.#installed,
-      applied: this.#applied,
+      installed: this.#indexes.installed,
+      applied: this.#indexes.applied,
     };
   }
 
@@ -313,12 +313,11 @@ class Reader {
         this.#roles.set(event.node, "follower");
         return;
       case "restored":
-        this.#installed.set(event.node, event.index);
-        this.#apply(event.node, event.index);
+        this.#indexes.take(event);
         this.#addIncident(event);
         return;
       case "applied":
-        this.#apply(event.node, event.first + event.entries.length - 1);
+        this.#indexes.take(event);
         return;
       case "transferRequested":
       case "membershipRequested":
@@ -399,10 +398,6 @@ class Reader {
     const voters = election.grants.filter(({ candidate }) => candidate === leader.node);
     if (hasAllVotes)
       election.votes = [...new Set([leader.node, ...voters.map(({ voter }) => voter)])];
-  }
-
-  #apply(node: NodeId, index: LogIndex): void {
-    this.#applied.set(node, Math.max(index, this.#applied.get(node) ?? 0));
   }
 
   #election(term: Term): Contest {

@@ -114,7 +114,8 @@ function figureHtml(
   const { svg, width, height } = picture;
   // As an image, the picture cannot run scripts, and its styles and ids do not clash with those of other
   // pictures.
-  const source = `data:image/svg+xml;base64,${Buffer.from(svg).toString("base64")}`;
+  const bytes = Array.from(new TextEncoder().encode(svg), (byte) => String.fromCharCode(byte));
+  const source = `data:image/svg+xml;base64,${btoa(bytes.join(""))}`;
   const size = `width="${Math.round(width)}" height="${Math.round(height)}"`;
   const image = `<img src="${source}" ${size} alt="${text(alternative)}">`;
   const label = `<b>${text(labels.figure)} ${number}.</b>`;

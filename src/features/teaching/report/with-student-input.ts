@@ -3,14 +3,16 @@ import { inReadingOrder } from "./outline.ts";
 import { isAnswerField, type ReportField } from "./page/fields.ts";
 import { escapeHtmlText } from "./page/escape-html.ts";
 
+export type TypedField = Pick<ReportField, "kind" | "label" | "text" | "cluster">;
+
 /**
  * Carries the fields of earlier reports over into a new one. An answer goes only under the very question that
  * it was typed under. If the new report does not ask that question, the answer is kept in a section of its own.
  */
-export function withStudentInput(report: Report, fields: readonly ReportField[]): Report {
+export function withStudentInput(report: Report, fields: readonly TypedField[]): Report {
   const filled = fields.filter(({ text }) => text !== "");
   const left = filled.filter(isAnswerField);
-  const take = (question: string): ReportField | undefined => {
+  const take = (question: string): TypedField | undefined => {
     const at = left.findIndex(({ label }) => escapeHtmlText(label) === escapeHtmlText(question));
     return at === -1 ? undefined : left.splice(at, 1)[0];
   };
@@ -30,14 +32,14 @@ export function withStudentInput(report: Report, fields: readonly ReportField[])
   };
 }
 
-function answersIn(fields: readonly (ReportField | undefined)[]) {
+function answersIn(fields: readonly (TypedField | undefined)[]) {
   return {
     answers: fields.map((field) => field?.text ?? ""),
     clusters: fields.map((field) => field?.cluster),
   };
 }
 
-function earlierSection(answers: readonly ReportField[]): Section {
+function earlierSection(answers: readonly TypedField[]): Section {
   return {
     kind: "questions",
     heading: earlierAnswersHeading(),

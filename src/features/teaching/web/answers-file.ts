@@ -56,21 +56,35 @@ export class AnswersFile {
     if (file !== undefined) await this.#load(file);
   }
 
-  /** For a computer that the next student will use. */
-  async remove(): Promise<void> {
+  /** For a computer that the next student will use. Returns false if the student keeps them. */
+  async remove(): Promise<boolean> {
     const host = this.#host;
     const isSure = await host.confirmed({
       question: "Remove your answers from this browser?",
       detail:
-        "Your name, your solved puzzles and your answers are then only in the files that you have downloaded.",
+        "Your name, your lab, your solved puzzles and your answers are then only in the files that you have downloaded.",
       yes: "Remove",
     });
-    if (!isSure) return;
+    if (!isSure) return false;
     // On a page that has just opened, this finds out which task the answers belong to.
     await this.#guide.session.refresh();
     this.#browser.remove();
     savePuzzleMoves(null);
     await this.#guide.session.startAnew();
+    return true;
+  }
+
+  /** Adds the answers of a file to those in the browser. If they are another student's, it says so and returns false. */
+  async merge(loaded: PracticeAnswers): Promise<boolean> {
+    const status = await this.#guide.session.refresh();
+    if (areFromDifferentStudents(status.answers, loaded)) {
+      this.#refuseOther(status.answers, loaded);
+      return false;
+    }
+    const isWon = (id: string) => status.isDone({ kind: "puzzle", id });
+    await this.#guide.session.store((answers) => mergeLoadedAnswers(answers, loaded, isWon));
+    this.#inFile = mergeLoadedAnswers(this.#inFile, loaded, isWon);
+    return true;
   }
 
   async #copy(text: string): Promise<void> {
@@ -83,12 +97,7 @@ export class AnswersFile {
     const host = this.#host;
     const read = readAnswers(await bytesOf(file));
     if (read.kind === "unreadable") return void host.refuse(`Nothing was loaded. ${read.problem}`);
-    const status = await this.#guide.session.refresh();
-    if (areFromDifferentStudents(status.answers, read.answers))
-      return this.#refuseOther(status.answers, read.answers);
-    const isWon = (id: string) => status.isDone({ kind: "puzzle", id });
-    await this.#guide.session.store((answers) => mergeLoadedAnswers(answers, read.answers, isWon));
-    this.#inFile = mergeLoadedAnswers(this.#inFile, read.answers, isWon);
+    if (!(await this.merge(read.answers))) return;
     const [damage] = read.problems;
     if (damage === undefined) host.showDoneStatus(`The answers in ${file.name} are loaded.`);
     else host.notify("warning", `${damage} The readable answers were loaded.`, []);

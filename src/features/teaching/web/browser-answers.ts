@@ -10,6 +10,7 @@ import { storedText, storeText } from "../../../hosts/web/ui/storage.ts";
  * - the answers key plus `.unsaved`: New answers, if the saved answers are unreadable. Unreadable answers are never
  *   overwritten.
  * - the answers key plus `.bak TIME`: A backup of a partly damaged value, made before rewriting it.
+ * - the answers key plus `.lab`: The student's lab (`lab/stored-lab.ts`). With `.lab.bak TIME`, one that was unreadable.
  * - `raftLab.practice.at PATH`: The id of the task that was last opened at the URL path PATH.
  *
  * In `sessionStorage`, `raftLab.practice.moves PATH` stores the `id` and `moves` of the puzzle that is open in the
@@ -60,6 +61,11 @@ export class BrowserAnswers {
     });
   }
 
+  /** Known after `open`. */
+  get labKey(): string {
+    return `${this.#key}.lab`;
+  }
+
   /** False if the answers will be gone when the page closes. */
   get canStore(): boolean {
     return this.#canStore;
@@ -78,6 +84,8 @@ export class BrowserAnswers {
     const before = storedText(address);
     storeText(address, taskId);
     if (before === null || before === taskId) return undefined;
+    const earlierLab = storedText(`${prefix}.answers ${before}.lab`);
+    if (storedText(this.labKey) === null) storeText(this.labKey, earlierLab ?? undefined);
     const read = readAnswers(storedText(`${prefix}.answers ${before}`) ?? "");
     return read.kind === "answers" ? read.answers : undefined;
   }

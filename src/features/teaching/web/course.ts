@@ -1,4 +1,5 @@
 import { Emitter } from "../../../commands/index.ts";
+import type { PracticeAnswers } from "../answers/index.ts";
 import { PracticeGuide } from "../commands/index.ts";
 import { CannotUnpack } from "../../../sources/saved/packed/index.ts";
 import {
@@ -27,9 +28,13 @@ export class WebCourse {
   readonly #context: WebContext;
   readonly #answers = new BrowserAnswers();
   readonly #changed = new Emitter<void>();
+  readonly #removed = new Emitter<void>();
   readonly #outline: OutlineList;
   /** Until the practice is shown or a lesson ends, nothing is stored. */
   #setting: Promise<Setting> | undefined;
+  #packed: Promise<PackedTask | string | undefined> | undefined;
+  /** True if the teacher's task ends with a report, and not with the file of answers. */
+  #hasTeachersLab = false;
   #frame: PageFrame | undefined;
   #screen: PracticeScreen | null = null;
   #warning: { dispose(): void } | undefined;
@@ -37,9 +42,11 @@ export class WebCourse {
   readonly guide: PracticeGuide;
   /** Fires after each step of the practice page. */
   readonly onDidChange = this.#changed.event;
+  readonly onDidRemove = this.#removed.event;
   readonly section: BarItem;
+  readonly file: AnswersFile;
 
-  constructor(context: WebContext) {
+  constructor(context: WebContext, showLab: () => unknown) {
     const { host, shell } = context;
     this.#context = context;
     this.guide = new PracticeGuide(host, {
@@ -53,12 +60,14 @@ export class WebCourse {
       reveal: () => this.#reveal(),
       select: (row, opens) => this.#outline.select(row, opens),
       download: () => file.download(),
+      isDownloadHandedIn: () => !this.#hasTeachersLab,
       lastState: () => (this.#screen === null ? loadPuzzleMoves() : undefined),
     });
-    const file: AnswersFile = new AnswersFile(host, this.guide, this.#answers);
+    const file: AnswersFile = (this.file = new AnswersFile(host, this.guide, this.#answers));
     this.#outline = new OutlineList(shell.containers.outline, {
       choose: (argument) => host.execute("raftLab.practise", argument),
       download: () => file.download(),
+      showLab: () => (this.#hasTeachersLab ? showLab : undefined),
     });
     host.offer({ "raftLab.practise": (raw) => this.guide.practise(raw) }, context);
     this.section = {
@@ -71,15 +80,25 @@ export class WebCourse {
     for (const [label, icon, press] of [
       ["Download My Answers", "desktop-download", () => file.download()],
       ["Load My Answers…", "folder-opened", () => file.chooseAndLoad()],
-      ["Remove My Answers…", "trash", () => file.remove()],
+      ["Remove My Answers…", "trash", async () => (await file.remove()) && this.#removed.fire()],
     ] as const) {
       shell.add({ area: "menu", label, icon, press });
     }
   }
 
-  /** Shows the teacher's task. Returns false if the page has none that can be read. */
+  /** The student's name and exercises, as of the guide's last step. */
+  get answers(): PracticeAnswers {
+    return this.#answers.storage.answers;
+  }
+
+  /** The key of the student's lab. It is known after the guide's first step. */
+  get labKey(): string {
+    return this.#answers.labKey;
+  }
+
+  /** Shows the exercises of the teacher's task. Returns false if the page has none that can be read. */
   async showTask(): Promise<boolean> {
-    if (typeof (await this.#packedTask()) !== "object") return false;
+    if (typeof (await this.packedTask()) !== "object") return false;
     // The outline must be there while a question asks for the name, and if the student gives none.
     this.#context.shell.toFront("practice");
     await this.#context.host.execute("raftLab.practise");
@@ -87,8 +106,9 @@ export class WebCourse {
   }
 
   async #open(): Promise<Setting> {
-    const packed = await this.#packedTask();
+    const packed = await this.packedTask();
     const own = typeof packed === "string" ? undefined : packed;
+    this.#hasTeachersLab = own?.lab !== undefined;
     const earlier = this.#answers.open(own?.id ?? null);
     if (earlier !== undefined) {
       await this.#answers.storage.change((answers) =>
@@ -102,7 +122,11 @@ export class WebCourse {
   }
 
   /** The page's task, or why it cannot be read; undefined if the page has none. */
-  async #packedTask(): Promise<PackedTask | string | undefined> {
+  packedTask(): Promise<PackedTask | string | undefined> {
+    return (this.#packed ??= this.#unpackTask());
+  }
+
+  async #unpackTask(): Promise<PackedTask | string | undefined> {
     const damaged = "The task in this page cannot be read. Get the page again from your teacher.";
     try {
       const files = await (await readEmbeddedPageData()).course?.();
@@ -167,6 +191,6 @@ export class WebCourse {
 }
 
 interface Setting {
-  readonly task: PackedTask["task"] | null;
+  readonly task: PackedTask["task"];
   readonly mistake: string | null;
 }

@@ -5,6 +5,8 @@ import { icon } from "../../../hosts/web/ui/icon.ts";
 export interface OutlineActions {
   readonly choose: (argument: OutlineRow["argument"]) => unknown;
   readonly download: () => unknown;
+  /** Leads to the lab, if the student hands in its report. */
+  readonly showLab: () => (() => unknown) | undefined;
 }
 
 /** Firefox gives each file on the disk a storage of its own. A page cannot find that out by trying. */
@@ -64,17 +66,26 @@ export class OutlineList {
       </button>
       <div class="outline-rows">${this.#rows.map((row) => this.#group(row))}</div>
       <div class="outline-foot">
-        <button
-          class="button ${task === undefined ? "" : "primary"}"
-          @click=${() => this.#actions.download()}
-        >
-          ${icon("desktop-download")}${"Download My Answers"}
-        </button>
-        ${task === undefined ? nothing : html`<p>${"Hand in that file. This page sends nothing to your teacher."}</p>`}
+        ${this.#handIn(task !== undefined)}
         ${isStoredByPath ? html`<p>${"Firefox forgets your answers if you move or rename this page. Download them first."}</p>` : nothing}
       </div>
     </nav>`;
     render(view, this.#container);
+  }
+
+  #handIn(hasTask: boolean): TemplateResult {
+    const showLab = this.#actions.showLab();
+    if (showLab !== undefined) {
+      return html`<button class="button primary" @click=${() => showLab()}>Back to Your Lab</button>
+        <p>Your lab report includes these exercises.</p>`;
+    }
+    return html`<button
+        class="button ${hasTask ? "primary" : ""}"
+        @click=${() => this.#actions.download()}
+      >
+        ${icon("desktop-download")}${"Download My Answers"}
+      </button>
+      ${hasTask ? html`<p>${"Hand in that file. This page sends nothing to your teacher."}</p>` : nothing}`;
   }
 
   #group(row: OutlineRow): TemplateResult {

@@ -4,9 +4,11 @@ import { tourButton } from "./tour-button.ts";
 import { withFallbackSimulation } from "../../../hosts/web/window/simulation.ts";
 import type { WebContext } from "../../../hosts/web/window/web-context.ts";
 import { WebCourse } from "./course.ts";
+import { LabSection } from "./lab-section.ts";
 
 export function teachingInPage(context: WebContext): PageCourse {
-  const course = new WebCourse(context);
+  const course: WebCourse = new WebCourse(context, () => lab.show());
+  const lab = new LabSection(context, course);
   const guide = new TourGuide(context.panel, ({ at, count }) => {
     if (at === count - 1) void course.guide.playedToEnd("tour");
   });
@@ -18,6 +20,8 @@ export function teachingInPage(context: WebContext): PageCourse {
     practiceButton: course.section,
     exercise: () => course.guide.session.savedState?.exercise,
     onDidPractise: course.onDidChange,
-    showTask: () => course.showTask(),
+    labButton: lab.button,
+    showLab: () => lab.show(),
+    showTask: async () => (await lab.showTeachersLab()) || (await course.showTask()),
   };
 }

@@ -1,5 +1,6 @@
 import { html, render } from "lit";
 import type { ShownRun } from "../../../commands/index.ts";
+import type { BarItem } from "../window/bar.ts";
 import type { WebContext } from "../window/web-context.ts";
 import { startDefaultSimulation, startSeededSimulation } from "../window/simulation.ts";
 import { landingPicture } from "./landing-picture.ts";
@@ -7,12 +8,12 @@ import { landingPicture } from "./landing-picture.ts";
 /** With this seed, node1 is the only candidate. After these events, it has asked for votes. */
 const landingCluster = { size: 3, seed: 7, events: 11 };
 
-/** What a new visitor sees first: a running cluster in the simple picture, and three buttons. */
+/** What a new visitor sees first: a running cluster in the simple picture, and the ways on. */
 export class LandingPage {
   readonly #context: WebContext;
   #shown: ShownRun | undefined;
 
-  constructor(context: WebContext) {
+  constructor(context: WebContext, labButton: BarItem | undefined) {
     const { host, panel, shell } = context;
     this.#context = context;
     const button = (label: string, press: () => unknown, look = "") =>
@@ -23,6 +24,7 @@ export class LandingPage {
         button("Take the tour · 7 min", () => host.execute("raftLab.startTour"), "primary"),
         button("Play with a cluster", () => startDefaultSimulation(context)),
         button("Solve a puzzle", () => host.execute("raftLab.practise")),
+        labButton && button("Do the lab", labButton.press),
       ],
       shell.door.ways,
     );

@@ -13,6 +13,8 @@ export interface LinkContext extends CommandContext {
   readonly isPacked: (run: Run) => boolean;
   /** Shows the run that is packed into the page. Returns false if there is none. */
   readonly showPacked: () => Promise<boolean>;
+  /** Shows the student's lab. Returns false if the page has none. */
+  readonly showLab: () => Promise<boolean>;
 }
 
 export type NoLinkReason = "notInPage" | "tooLarge";

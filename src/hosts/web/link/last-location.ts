@@ -17,6 +17,6 @@ export function rememberLocation(text: string): void {
   const link = readLink(text);
   // A slide belongs to its deck.
   if (typeof link === "string" || link.slide === true) return;
-  const { lesson, tour, beat, puzzle, questions } = link;
-  storeText(key, serializeLink({ lesson, tour, beat, puzzle, questions }));
+  const { lesson, tour, beat, puzzle, questions, lab } = link;
+  storeText(key, serializeLink({ lesson, tour, beat, puzzle, questions, lab }));
 }

@@ -46,6 +46,8 @@ const fields = v.partial(
     beat: v.fallback(countFieldSchema, 0),
     puzzle: exerciseId,
     questions: exerciseId,
+    /** The student's own lab, which the browser stores. */
+    lab: flag,
     /** The fingerprint of the moment. */
     check: nameFieldSchema,
     /** The simulation begins after so many events of the lesson, the tour or the page's own run. */
@@ -83,6 +85,7 @@ export function serializeLink(link: Link): string {
     beat: link.beat,
     puzzle,
     questions,
+    lab: link.lab === true && 1,
     check,
     branch,
     unsaved: link.unsaved === true && 1,
@@ -122,8 +125,19 @@ export function readLink(text: string): Link | LinkProblem {
 }
 
 /** True for a link that leaves it to the page what it shows, such as `#slide`. */
-export function namesNoRun({ lesson, tour, beat, puzzle, questions, seed, at }: Link): boolean {
-  return (lesson ?? tour ?? beat ?? puzzle ?? questions ?? seed ?? at) === undefined;
+export function namesNoRun({
+  lesson,
+  tour,
+  beat,
+  puzzle,
+  questions,
+  lab,
+  seed,
+  at,
+}: Link): boolean {
+  return (
+    lab !== true && (lesson ?? tour ?? beat ?? puzzle ?? questions ?? seed ?? at) === undefined
+  );
 }
 
 function hasOnlySettings(link: Link): boolean {
@@ -135,9 +149,14 @@ function hasOnlySettings(link: Link): boolean {
 function isOneLocation(link: Link): boolean {
   const { lesson, tour, beat, puzzle, questions, branch, seed } = link;
   const simulation = branch === undefined ? seed : undefined;
-  const locations = [lesson ?? beat, tour, puzzle, questions, simulation].filter(
-    (each) => each !== undefined,
-  );
+  const locations = [
+    lesson ?? beat,
+    tour,
+    puzzle,
+    questions,
+    simulation,
+    link.lab || undefined,
+  ].filter((each) => each !== undefined);
   const lacksSeed = seed === undefined && (branch ?? link.do) !== undefined;
   return locations.length <= 1 && !lacksSeed && (!namesNoRun(link) || link.slide === true);
 }

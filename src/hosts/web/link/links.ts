@@ -9,7 +9,7 @@ import { serializeLink } from "./link.ts";
 /** What links need of the other features. */
 export interface DeepLinkDependencies extends Pick<
   AddressContext,
-  "guide" | "lessonOf" | "showTask" | "showLandingPage"
+  "guide" | "lessonOf" | "showLab" | "showTask" | "showLandingPage"
 > {
   /** The exercise of the practice page, unless it comes from a file. */
   readonly exercise: () =>
@@ -22,7 +22,7 @@ export interface DeepLinkDependencies extends Pick<
 
 /** Shows what the address holds, keeps the address current, and offers to copy it. */
 export function installDeepLinks(context: WebContext, features: DeepLinkDependencies): void {
-  const { panel, shell } = context;
+  const { lab, panel, shell } = context;
   let packed: Run | undefined;
   const address = new PageAddress(
     {
@@ -35,6 +35,9 @@ export function installDeepLinks(context: WebContext, features: DeepLinkDependen
         return packed !== undefined;
       },
       exercise: () => {
+        // A link to the student's own cluster would open a copy, which counts for nothing.
+        const isOwn = panel.run !== undefined && panel.run === lab.latestStarted?.run;
+        if (shell.front === "sheet" || (shell.front === "panel" && isOwn)) return { lab: true };
         if (shell.front !== "practice") return undefined;
         const exercise = features.exercise();
         return exercise === undefined ? "notInPage" : { [exercise.kind]: exercise.id };

@@ -32,6 +32,7 @@ export async function openLink(
   opening: OpenLinkOptions,
 ): Promise<boolean> {
   const { host, panel } = context;
+  if (link.lab === true) return await context.showLab();
   const exercise = link.puzzle ?? link.questions;
   if (exercise !== undefined) return !isRefused(await host.execute("raftLab.practise", exercise));
   const { seed } = link;
@@ -93,6 +94,7 @@ function allowedValues(): Readonly<Record<keyof Link, string>> {
     seed: rangeText(0, maxSeed),
     nodes: rangeText(Math.min(...clusterSizes), Math.max(...clusterSizes)),
     timing: `one of these: ${timingNames.join(", ")}`,
+    lab: flag,
     unsaved: flag,
     lossy: flag,
     without: `one or more of these, with commas between them: ${ruleIds}`,

@@ -13,7 +13,7 @@ import { namesNoRun, readLink, serializeLink, type Link } from "./link.ts";
 import { openLink, linkProblemText } from "./open-link.ts";
 
 export interface AddressContext extends LinkContext {
-  /** The link of the exercise, while the practice is in front. */
+  /** The link of the exercise or of the lab, while one of them is in front. */
   readonly exercise: () => Link | NoLinkReason | undefined;
   /** Shows the teacher's task. Returns false if the page has none. */
   readonly showTask: () => Promise<boolean>;

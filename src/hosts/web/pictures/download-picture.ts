@@ -8,9 +8,8 @@ import {
   pngScale,
 } from "../../../commands/index.ts";
 import { invariant } from "../../../raft/index.ts";
-import type { DrawnPicture, PictureRequest } from "../../../views/pictures/index.ts";
 import { download } from "../ui/files.ts";
-import { embeddedScript } from "../ui/embedded-assets.ts";
+import { drawInThread } from "../ui/draw-in-thread.ts";
 import type { WebContext } from "../window/web-context.ts";
 
 /** Draws the moment that the panel shows, and hands the user the picture as an SVG or a PNG. */
@@ -26,28 +25,13 @@ export async function downloadPicture(raw: unknown, { host, panel }: WebContext)
   const format = await askPictureFormat(host);
   if (format === undefined) return;
   const name = pictureFileName(kind, format);
-  const { svg } = await drawnInThread(request);
+  const [drawn] = await drawInThread([request]);
+  invariant(drawn !== undefined, "each request gets a picture");
+  const { svg } = drawn;
   if (format === "svg") return void download(name, "image/svg+xml", svg);
   const url = await panel.ask({ kind: "paint", ticket: 0, svg, scale: pngScale });
   invariant(typeof url === "string", "the panel has painted the picture");
   const data = atob(url.slice(url.indexOf(",") + 1));
   const bytes = Uint8Array.from(data, (each) => each.charCodeAt(0));
   download(name, "image/png", bytes);
-}
-
-async function drawnInThread(request: PictureRequest): Promise<DrawnPicture> {
-  const script = URL.createObjectURL(
-    new Blob([embeddedScript("panel")], { type: "text/javascript" }),
-  );
-  const worker = new Worker(script);
-  try {
-    return await new Promise((resolve, reject) => {
-      worker.addEventListener("message", ({ data }: MessageEvent<DrawnPicture>) => resolve(data));
-      worker.addEventListener("error", ({ message }) => reject(new Error(message)));
-      worker.postMessage(request, []);
-    });
-  } finally {
-    worker.terminate();
-    URL.revokeObjectURL(script);
-  }
 }

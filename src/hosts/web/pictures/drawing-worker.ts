@@ -1,8 +1,8 @@
 import { loadPictureRenderer, type PictureRequest } from "../../../views/pictures/index.ts";
 
-// Draws a picture in a thread, because drawing replaces the global `document`.
-addEventListener("message", ({ data }: MessageEvent<PictureRequest>) => {
+// Draws pictures in a thread, because drawing replaces the global `document`.
+addEventListener("message", ({ data }: MessageEvent<PictureRequest[]>) => {
   loadPictureRenderer()
-    .then(({ draw }) => postMessage(draw(data), {}))
+    .then(({ draw }) => postMessage(data.map(draw), {}))
     .catch(reportError);
 });

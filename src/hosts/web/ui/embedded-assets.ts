@@ -1,8 +1,10 @@
 import { invariant } from "../../../raft/index.ts";
 
+export type FrameName = "panel" | "practice" | "checklist";
+
 /** The texts that tools/build/web-page.ts puts into the file, beside this script. */
 type AssetName =
-  | `${"panel" | "practice" | "shared"}.${"js" | "css"}`
+  | `${FrameName | "shared"}.${"js" | "css"}`
   | "shell.css"
   | "scenarios.json"
   | "notices.txt";
@@ -14,6 +16,6 @@ export function embeddedAssetText(name: AssetName): string {
 }
 
 /** The whole script of a frame or a thread, with the modules that it shares with this one. */
-export function embeddedScript(name: "panel" | "practice"): string {
+export function embeddedScript(name: FrameName): string {
   return embeddedAssetText("shared.js") + embeddedAssetText(`${name}.js`);
 }

@@ -1,11 +1,11 @@
 import { acceptDroppedFiles } from "./dropped-files.ts";
-import { embeddedAssetText, embeddedScript } from "./embedded-assets.ts";
+import { embeddedAssetText, embeddedScript, type FrameName } from "./embedded-assets.ts";
 import { addStyles } from "./styles.ts";
 import { showLoadFailure } from "./load-status.ts";
 
 export interface FrameOptions {
   /** The name of the page's folder in `views`. */
-  readonly name: "panel" | "practice";
+  readonly name: FrameName;
   readonly title: string;
   /** Takes a request of the page. */
   readonly onMessage: (request: unknown) => void;

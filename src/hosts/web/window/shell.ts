@@ -4,7 +4,7 @@ import { icon } from "../ui/icon.ts";
 import { extensionHintText, hideMenu, topBar, type BarItem } from "./bar.ts";
 import { magnification } from "./magnify.ts";
 
-export type ActiveFrame = "panel" | "practice";
+export type ActiveFrame = "panel" | "practice" | "sheet";
 
 /** The page around the frames: the bar, the warnings below it, and a place for each frame. */
 export class Shell {
@@ -15,9 +15,14 @@ export class Shell {
   #front: ActiveFrame = "panel";
   #isSlide = false;
 
-  /** Where a feature puts its frame. The course's outline is shown together with the practice. */
+  /**
+   * Where a feature puts its frame. The course's outline is shown together with the practice. The lab's
+   * list shows and hides itself, beside the panel or a sheet.
+   */
   readonly containers = {
+    list: Object.assign(createContainer("list"), { hidden: true }),
     panel: createContainer("panel"),
+    sheet: createContainer("sheet"),
     outline: createContainer("outline"),
     practice: createContainer("practice"),
   };
@@ -101,8 +106,9 @@ export class Shell {
 
   /** Asks the items again whether they are current and offered. A change of the panel does that too. */
   refresh(): void {
-    const { panel, outline, practice } = this.containers;
+    const { panel, sheet, outline, practice } = this.containers;
     panel.hidden = this.#front !== "panel";
+    sheet.hidden = this.#front !== "sheet";
     outline.hidden = practice.hidden = this.#front !== "practice";
     const warnings = [...this.#warnings].map(({ text }) => {
       return html`<p class="lasting" role="alert">${icon("warning")}${text}</p>`;

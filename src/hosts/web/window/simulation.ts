@@ -1,4 +1,9 @@
-import { repeatSimulation, type CommandHandler } from "../../../commands/index.ts";
+import {
+  ownRun,
+  repeatSimulation,
+  rootRunOf,
+  type CommandHandler,
+} from "../../../commands/index.ts";
 import type { WebContext } from "./web-context.ts";
 
 /**
@@ -39,10 +44,13 @@ export function addSimulationButtons(context: WebContext): void {
     area: "sections",
     label: "Simulation",
     icon: "pulse",
-    isCurrent: () => shell.front === "panel" && panel.run?.control !== undefined,
+    isCurrent: () =>
+      shell.front === "panel" && panel.run?.control !== undefined && !showsOwnCluster(context),
     press: () => {
-      const shown =
-        lab.runs.of(lab.run) ?? lab.runs.all.findLast(({ running }) => running !== null);
+      const others = lab.runs.all.filter(
+        (each) => each.running !== null && rootRunOf(each) !== ownRun(lab),
+      );
+      const shown = others.find(({ run }) => run === lab.run) ?? others.at(-1);
       return shown === undefined ? startDefaultSimulation(context) : panel.showRun(shown);
     },
   });
@@ -52,6 +60,12 @@ export function addSimulationButtons(context: WebContext): void {
     icon: "add",
     press: () => host.execute("raftLab.startSimulation"),
   });
+}
+
+/** True if the panel has the cluster of the student's lab, or a branch of it. */
+export function showsOwnCluster({ lab, panel }: WebContext): boolean {
+  const shown = lab.runs.of(panel.run);
+  return shown !== undefined && rootRunOf(shown) === ownRun(lab);
 }
 
 /** The address has an entry only once a node has got it. So the browser asks before a reload drops a waiting one. */

@@ -1,2 +1,2 @@
 // The texts of the files in the format of raftos. This part needs no Node, so a web page can import it.
-export { storageText } from "./raftos-format.ts";
+export { logLine, storageText } from "./raftos-format.ts";

@@ -1,6 +1,4 @@
-import { pipeline } from "node:stream/promises";
-import { createGzip } from "node:zlib";
-import { embeddedElement } from "../packed/embedded-files.ts";
+import { packBytes } from "../packed/pack-bytes.ts";
 import { pageDataId, pageDataVersion, pageLimits, type CourseTexts } from "../packed/page-data.ts";
 import type { PackedBytes } from "../packed/unpack.ts";
 
@@ -53,18 +51,4 @@ async function packedCourse(course: CourseTexts): Promise<PackedBytes> {
   const packed = await packBytes([JSON.stringify([...course])]);
   if (packed.bytes <= pageLimits.courseBytes) return packed;
   throw new TooLargeForPage("A web page can contain a course of at most 4 MB.");
-}
-
-/** A file as a hidden element of a report. */
-export async function embedFileAsHtml(name: string, bytes: Uint8Array): Promise<string> {
-  return embeddedElement(name, await packBytes([bytes]));
-}
-
-async function packBytes(pieces: Iterable<string | Uint8Array>): Promise<PackedBytes> {
-  const packer = createGzip();
-  const packed: Buffer[] = [];
-  await pipeline(pieces, packer, async (output: AsyncIterable<Buffer>) => {
-    for await (const piece of output) packed.push(piece);
-  });
-  return { bytes: packer.bytesWritten, gzip: Buffer.concat(packed).toString("base64") };
 }

@@ -1,7 +1,8 @@
 import { textOfBytes } from "../../../platform/index.ts";
 import { detectReportFormat, pageInMhtml } from "../../file-text/index.ts";
 import { parsePartFileName } from "../cluster-history/history-files.ts";
-import { CannotUnpack, unpackBytes, type PackedBytes } from "./unpack.ts";
+import { packBytes } from "./pack-bytes.ts";
+import { CannotUnpack, unpackBytes } from "./unpack.ts";
 
 /** A file that an HTML report embeds in packed form. */
 export interface EmbeddedFile {
@@ -70,7 +71,8 @@ const version = 1;
  * A file as a hidden element of a page: gzip in base64. A browser that saves the page keeps such an element,
  * and neither line ends nor the page's encoding can change its data.
  */
-export function embeddedElement(name: string, { bytes, gzip }: PackedBytes): string {
+export async function embedFileAsHtml(name: string, content: Uint8Array | string): Promise<string> {
+  const { bytes, gzip } = await packBytes([content]);
   const about = `data-version="${version}" data-bytes="${bytes}"`;
   return `<div hidden ${marker}${encodeURIComponent(name)}" ${about}>${gzip}</div>`;
 }

@@ -1,4 +1,11 @@
-// Reads what a report or a web page embeds. This part needs no Node, so a web page can import it.
+// Reads and writes what a report or a web page embeds. This part needs no Node, so a web page can import it.
+export {
+  embeddedFiles,
+  embeddedRunName,
+  embedFileAsHtml,
+  embedLimits,
+  htmlOfReport,
+} from "./embedded-files.ts";
 export {
   mayHoldRun,
   openPackedRun,

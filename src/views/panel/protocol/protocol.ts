@@ -190,6 +190,8 @@ export interface RunPicture {
   readonly isShown: boolean;
   /** The run is a part of the tour. It is listed only as the way back from its branch. */
   readonly isOfTour?: true;
+  /** The run is that of the user's own cluster, although it is simulated. It cannot be closed. */
+  readonly isOwnSimulation?: true;
   /** The run and the moment from which this branch continues; null if this run is not a branch. */
   readonly from: { readonly id: number; readonly seq: number; readonly time: Millis } | null;
   /** The first action in this branch; null if there is none yet, or if this run is not a branch. */

@@ -15,6 +15,7 @@ export interface OpenRun {
   readonly name: string;
   readonly history: History;
   readonly isOfTour?: true;
+  readonly isOwnSimulation?: true;
   /** The run and the moment from which a branch continues; null if the run is not a branch. */
   readonly origin: { readonly of: OpenRun; readonly seq: number } | null;
 }
@@ -40,7 +41,7 @@ export class RunList {
     const shown = runs.find(({ history }) => history === this.#shown);
     if (shown === undefined || runs.length < 2) return [];
     return runs.map((run) => {
-      const { id, origin, isOfTour, history } = run;
+      const { id, origin, isOfTour, isOwnSimulation, history } = run;
       const from = origin && {
         id: origin.of.id,
         seq: origin.seq,
@@ -48,7 +49,15 @@ export class RunList {
       };
       const name = runLabel(run, runs);
       const change = origin && this.#changeIn(history, origin.seq);
-      return { id, name, isShown: run === shown, from, change, ...(isOfTour && { isOfTour }) };
+      return {
+        id,
+        name,
+        isShown: run === shown,
+        from,
+        change,
+        ...(isOfTour && { isOfTour }),
+        ...(isOwnSimulation && { isOwnSimulation }),
+      };
     });
   }
 

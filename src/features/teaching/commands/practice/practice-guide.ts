@@ -31,6 +31,8 @@ export interface PracticeHost extends Pick<PracticeOptions, "ownStorage" | "look
   knownName?(): Promise<string | undefined>;
   /** Hands the student the file with their answers, if the host keeps it in no folder. */
   download?(): Promise<void>;
+  /** True if that file is what the student hands in. */
+  isDownloadHandedIn?(): boolean;
   /** Opens the task at its mistake. */
   showMistake?(): Promise<void>;
   /** What the page showed before a reload, if it has shown nothing since. */
@@ -51,7 +53,7 @@ export class PracticeGuide {
     this.#practiceHost = practiceHost;
     this.session = new PracticeSession({
       ownStorage: practiceHost.ownStorage,
-      hasDownload: practiceHost.download !== undefined,
+      hasDownload: () => practiceHost.isDownloadHandedIn?.() ?? false,
       look: practiceHost.look,
       changed: (status, screen) => practiceHost.show(courseOutlineOf(status), screen),
     });

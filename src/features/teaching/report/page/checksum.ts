@@ -30,5 +30,6 @@ async function checksumOf(html: string): Promise<string> {
     at = end;
   }
   const text = (rest + html.slice(at)).replaceAll("\r\n", "\n");
-  return Buffer.from(await crypto.subtle.digest("SHA-256", Buffer.from(text))).toString("hex");
+  const digest = await crypto.subtle.digest("SHA-256", new TextEncoder().encode(text));
+  return Array.from(new Uint8Array(digest), (byte) => byte.toString(16).padStart(2, "0")).join("");
 }

@@ -49,7 +49,8 @@ import {
   type WorkspaceContexts,
 } from "../../../../hosts/vscode/window/workspace-contexts.ts";
 import { AnswerSaver, type ChangeReport } from "./answer-saver.ts";
-import { clusterSituation, runInMemory } from "./cluster-status.ts";
+import { clusterSituation } from "../../commands/checklist/index.ts";
+import { runInMemory } from "./run-in-memory.ts";
 import { findFirstEditorError } from "./editor-error.ts";
 import { runChecklistAction } from "./run-checklist-action.ts";
 import { FolderTicks } from "./folder-ticks.ts";

@@ -1,8 +1,9 @@
 import { commands, Range, Uri, ViewColumn, window } from "vscode";
 import { calledBy, kindOfOtherRun, returnToLive } from "../../../../commands/index.ts";
-import { unreachable } from "../../../../raft/index.ts";
+import { invariant, unreachable } from "../../../../raft/index.ts";
 import type { ChecklistAction } from "../../checklist/index.ts";
 import type { LabWorkPaths } from "../../checklist/node/index.ts";
+import { clusterCommandOf, isClusterAction } from "../../commands/checklist/index.ts";
 import type { CommandId } from "../../../../hosts/vscode/ui/command-table.ts";
 import { reportEditorViewType } from "../../../../hosts/vscode/ui/manifest.ts";
 import { columnForPage } from "../../../../hosts/vscode/ui/tabs.ts";
@@ -16,11 +17,6 @@ export function runChecklistAction(
   panel: ClusterPanel,
 ): Thenable<unknown> {
   const { folder, report } = paths;
-  const onCluster = (command: CommandId, given: { readonly node?: string } = {}) => {
-    showCluster(panel);
-    // As a button of the panel, the command never changes a cluster that is out of sight.
-    return run(command, given, calledBy("panel"));
-  };
   switch (action.kind) {
     case "takeTour":
       return run("raftLab.startTour");
@@ -66,19 +62,18 @@ export function runChecklistAction(
     case "backToCluster":
       return run("raftLab.showRun", { isOwnCluster: true });
     case "resume":
-      return onCluster("raftLab.resumeCluster");
     case "submit":
-      return onCluster("raftLab.submitEntry");
     case "heal":
-      return onCluster("raftLab.healEverything");
     case "addNode":
-      return onCluster("raftLab.addNode");
     case "crash":
-      return onCluster("raftLab.crashNode", { node: action.node });
     case "restart":
-      return onCluster("raftLab.restartNode", { node: action.node });
-    case "isolate":
-      return onCluster("raftLab.isolateNode", { node: action.node });
+    case "isolate": {
+      invariant(isClusterAction(action), "these kinds change the cluster");
+      const { id, given } = clusterCommandOf(action);
+      showCluster(panel);
+      // As a button of the panel, the command never changes a cluster that is out of sight.
+      return run(id, given, calledBy("panel"));
+    }
     case "reportFiles":
     case "writeReport":
     case "updateReport":

@@ -35,7 +35,7 @@ export function runChip({ runs, source }: PanelPicture, send: Send): RunChip | u
             `It uses no files or ports. Seed ${seed} and the same actions always reproduce this run.`,
           ),
         ];
-  const isSimulated = isBranch || seed !== null;
+  const isSimulated = isBranch || (seed !== null && shown?.isOwnSimulation !== true);
   const isEarlier = !isSimulated && source.wayBack !== undefined;
   return {
     name: shown?.name ?? "Simulation",

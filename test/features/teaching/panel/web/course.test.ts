@@ -3,20 +3,12 @@ import { mkdir, readFile, writeFile } from "node:fs/promises";
 import { dirname, join } from "node:path";
 import { test } from "node:test";
 import type { FrameLocator, Page } from "playwright-core";
-import { runCommandLine } from "../../../../../src/entries/cli/command-line.ts";
 import { answersFileText, customPuzzle } from "../../support/practice-class.ts";
 import { findAxeViolations } from "../../../../panel/axe.ts";
 import { repeatedTestOptions } from "../../../../support/case-count.ts";
 import { pressUntil } from "../../../../panel/web/beat-navigation.ts";
 import { addressOf, origins, siteFolder, visitor, type Tab } from "../../../../panel/web/site.ts";
-
-async function raftLab(...args: readonly string[]): Promise<string> {
-  let printed = "";
-  const print = (text: string) => void (printed += text);
-  const version = () => Promise.reject(new Error("not asked for"));
-  await runCommandLine(args, { out: print, err: print, version, programFolder: siteFolder });
-  return printed;
-}
+import { asksBeforeLeaving, chooseInMenu, drop, raftLab } from "./page-actions.ts";
 
 /** Writes `NAME.html`, with a task of 8 points. Returns the path of the task. */
 async function publish(name: string, puzzle: string): Promise<string> {
@@ -54,11 +46,6 @@ function hasPoints({ page }: Tab, points: number): Promise<void> {
     .waitFor();
 }
 
-async function chooseInMenu(page: Page, name: string): Promise<void> {
-  await page.getByRole("button", { name: "More" }).click();
-  await page.getByRole("banner").getByRole("button", { name }).click();
-}
-
 async function giveName(page: Page | FrameLocator): Promise<void> {
   const field = page.getByRole("dialog").getByRole("textbox");
   await field.fill("Anna Berg");
@@ -72,21 +59,6 @@ async function downloaded({ page }: Tab, folder: string): Promise<string> {
   const path = join(siteFolder, folder, "Anna Berg", file.suggestedFilename());
   await file.saveAs(path);
   return path;
-}
-
-async function drop({ page }: Tab, name: string, text: string): Promise<void> {
-  await page.evaluate(
-    (file) => {
-      const dataTransfer = new DataTransfer();
-      dataTransfer.items.add(new File([file.text], file.name));
-      document.body.dispatchEvent(new DragEvent("drop", { dataTransfer, bubbles: true }));
-    },
-    { name, text },
-  );
-}
-
-function asksBeforeLeaving({ page }: Tab): Promise<boolean> {
-  return page.evaluate(() => !dispatchEvent(new Event("beforeunload", { cancelable: true })));
 }
 
 const phone = { viewport: { width: 390, height: 740 }, hasTouch: true, isMobile: true };

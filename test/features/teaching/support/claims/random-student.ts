@@ -15,7 +15,7 @@ import {
 } from "../../../../../src/features/teaching/report/node/index.ts";
 import { reportOfClusterHistory } from "../../../../../src/features/teaching/report/report-of-cluster-history.ts";
 import { reportOfRun } from "../../../../../src/features/teaching/report/report-of-run.ts";
-import { currentClusterStatus } from "../../../../../src/features/teaching/vscode/checklist/cluster-status.ts";
+import { currentClusterStatus } from "../../../../../src/features/teaching/checklist/cluster-status.ts";
 import { archiveCluster } from "../../../../../src/sources/live/archive-cluster.ts";
 import { openClusterHistory } from "../../../../../src/sources/saved/index.ts";
 import { RandomGenerator } from "../../../../../src/sources/simulator/index.ts";

@@ -2,7 +2,7 @@ import assert from "node:assert/strict";
 import { mkdir, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { test } from "node:test";
-import { currentClusterStatus } from "../../../../../src/features/teaching/vscode/checklist/cluster-status.ts";
+import { currentClusterStatus } from "../../../../../src/features/teaching/checklist/cluster-status.ts";
 import { runMetadataOf, saveRun } from "../../../../../src/sources/saved/index.ts";
 import {
   createChecklist,

@@ -3,7 +3,7 @@ import { mkdir, mkdtemp, rm, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { after } from "node:test";
-import { currentClusterStatus } from "../../../../../src/features/teaching/vscode/checklist/cluster-status.ts";
+import { currentClusterStatus } from "../../../../../src/features/teaching/checklist/cluster-status.ts";
 import { saveRun } from "../../../../../src/sources/saved/index.ts";
 import { initialMembers } from "../../../../../src/sources/scenario/index.ts";
 import {

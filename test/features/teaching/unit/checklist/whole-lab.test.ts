@@ -10,7 +10,7 @@ import { ListState } from "../../../../../src/features/teaching/pages/checklist/
 import { markSubmission } from "../../../../../src/features/teaching/marking/node/index.ts";
 import { writeReport } from "../../../../../src/features/teaching/report/node/index.ts";
 import { findScoreRegression } from "../../../../../src/features/teaching/report/score-regression.ts";
-import { currentClusterStatus } from "../../../../../src/features/teaching/vscode/checklist/cluster-status.ts";
+import { currentClusterStatus } from "../../../../../src/features/teaching/checklist/cluster-status.ts";
 import { ReportedRun } from "../report/reported-run.ts";
 import { reportScorer } from "../../../../../src/features/teaching/checklist/node/index.ts";
 import { checkLabProgress } from "../../support/check-lab-progress.ts";

@@ -32,11 +32,11 @@ async function packedIn(folder: string) {
   return files;
 }
 
-test("the page has the puzzles and questions, and neither solutions nor comments nor the rest of the task", async (t) => {
+test("the page has the lab, the puzzles and the questions, and neither solutions nor comments nor the handout", async (t) => {
   const withStory = `# secret\nstory Seat #4 is free.\n${customPuzzle.replace("nodes 3", "nodes 3 # secret")}`;
   const folder = await folderWith(t, {
     ...plain,
-    "lab.jsonc": `// secret\n${practiceTask({ leader: 2 })["lab.jsonc"]?.replace("{", '{ "questions": ["secret"],')}`,
+    "lab.jsonc": `// secret\n${practiceTask({ leader: 2 })["lab.jsonc"]?.replace("{", '{ "questions": ["Why?"], "handout": ["secret"],')}`,
     "puzzles/own.raft": `${withStory}solution # secret\n${customMoves.join("\n")}\n`.replaceAll(
       "\n",
       "\r\n",
@@ -44,9 +44,15 @@ test("the page has the puzzles and questions, and neither solutions nor comments
   });
   const { code, out } = await page(folder);
   assert.equal(code, 0);
-  assert.match(out, /^The page contains only the task's puzzles and questions/);
+  assert.match(out, /^\S+ is written/);
   const files = await packedIn(folder);
-  assert.doesNotMatch(JSON.stringify([...files]), /secret|solution|deliver n1|"leader"/);
+  assert.doesNotMatch(JSON.stringify([...files]), /secret|solution|deliver n1/);
+  assert.deepEqual(JSON.parse(unpackTask(files)?.lab ?? ""), {
+    nodes: 3,
+    entries: 1,
+    points: { leader: 2 },
+    questions: ["Why?"],
+  });
   const text = `story Seat #4 is free.\n${customPuzzle.trim()}`;
   assert.deepEqual(unpackTask(files)?.task, {
     puzzles: [
@@ -57,7 +63,7 @@ test("the page has the puzzles and questions, and neither solutions nor comments
   });
   const read = readLevel(text);
   assert(read.kind === "level" && (await isWonBy(read.level, customMoves)));
-  for (const name of files.keys())
+  for (const name of ["task.json", "./puzzles/own.raft"])
     assert.equal(unpackTask(new Map([...files, [name, "{"]])), undefined);
 });
 
@@ -95,6 +101,13 @@ test("a bad task gets the messages of mark, and no page is written", async (t) =
     });
     assert(!(await readdir(folder)).includes("lab.html"));
   }
-  const withoutPractice = await page(await folderWith(t, { ...plain, "lab.jsonc": "{}" }));
-  assert.match(withoutPractice.err, /has no "practice"/);
+});
+
+test("a task without exercises gets a page, unless it asks for more than nine nodes", async (t) => {
+  const nine = await folderWith(t, { ...plain, "lab.jsonc": '{ "nodes": 9 }' });
+  assert.equal((await page(nine)).code, 0);
+  assert.equal(unpackTask(await packedIn(nine))?.task, null);
+  const ten = await page(await folderWith(t, { ...plain, "lab.jsonc": '{ "nodes": 10 }' }));
+  assert.equal(ten.code, 2);
+  assert.match(ten.err, /asks for 10 nodes, but a cluster in the page has at most 9/);
 });

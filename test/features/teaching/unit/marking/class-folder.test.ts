@@ -294,5 +294,5 @@ test("a space in the prompt's path changes no remark", async (t) => {
 test("two copies of a run of raftos are flagged", async (t) => {
   const run = await readFile("test/released/7f486c4/1-traces/script-end.rafttrace");
   const result = await marked(t, { "ann/run.rafttrace": run, "ben/run.rafttrace": run });
-  assert.match(JSON.stringify(result), /saved runs begin and end in the same millisecond/);
+  assert.match(JSON.stringify(result), /saved runs begin in the same millisecond/);
 });

@@ -8,7 +8,7 @@ import {
 } from "../../../../../src/commands/index.ts";
 import { createChecklist } from "../../../../../src/features/teaching/checklist/index.ts";
 import { checkLabProgress } from "../../../../features/teaching/support/check-lab-progress.ts";
-import { clusterSituation } from "../../../../../src/features/teaching/vscode/checklist/cluster-status.ts";
+import { clusterSituation } from "../../../../../src/features/teaching/commands/checklist/cluster-situation.ts";
 import type { Run } from "../../../../../src/run/index.ts";
 import { RandomGenerator } from "../../../../../src/sources/simulator/index.ts";
 import { finishedRun } from "../../../../support/finished-run.ts";

@@ -52,6 +52,7 @@ export async function scriptedPage(
       ...commandContext,
       lessonOf: (run) => lessons.get(run),
       isPacked: (run) => run === packed,
+      showLab: () => Promise.resolve(false),
       showPacked: () => {
         if (packed !== undefined) panel.showOtherRun(packed);
         return Promise.resolve(packed !== undefined);

@@ -49,7 +49,10 @@ async function winTask({ guide, screen }: ReturnType<typeof studentWith>): Promi
 
 test("at full points, a task leads only to its download, and other exercises lead on", async () => {
   let downloads = 0;
-  const student = studentWith(onePuzzle, { download: () => Promise.resolve(void downloads++) });
+  const student = studentWith(onePuzzle, {
+    isDownloadHandedIn: () => true,
+    download: () => Promise.resolve(void downloads++),
+  });
   const { guide, screen } = student;
   await winTask(student);
   assert.deepEqual([screen().offersDownload, screen().next], [true, null]);

@@ -1,9 +1,6 @@
-import { runNotice, type Lab, type RunningCluster } from "../../../../commands/index.ts";
-import { isQuorum, majorityOf, type Configuration, type NodeId } from "../../../../raft/index.ts";
-import type { HistoryPartId } from "../../../../sources/saved/index.ts";
-import type { RunInMemory } from "../../checklist/node/index.ts";
-import type { LabWindowState, LiveClusterStatus } from "../../checklist/index.ts";
-import { leaderIn, type ClusterView } from "../../../../trace/index.ts";
+import { isQuorum, majorityOf, type Configuration, type NodeId } from "../../../raft/index.ts";
+import { leaderIn, type ClusterView } from "../../../trace/index.ts";
+import type { LiveClusterStatus } from "./progress.ts";
 
 /** The state of a running cluster, as far as it decides what the student can do next. */
 export function currentClusterStatus(
@@ -41,32 +38,4 @@ function crashesToLoseMajority(
 ): number {
   const groups = outgoing.length === 0 ? [voters] : [voters, outgoing];
   return Math.min(...groups.map((ids) => ids.filter(isUp).length - majorityOf(ids.length) + 1));
-}
-
-/** The list is about the user's own cluster, also while a simulation is in front of it. */
-export function clusterSituation(lab: Lab): Pick<LabWindowState, "cluster" | "simulation"> {
-  const { started, running } = lab;
-  if (started.kind !== "running") return { cluster: started.kind === "idle" ? "none" : "busy" };
-  const { watch, format } = started.running;
-  const notice = runNotice(running?.run, lab);
-  if (notice !== undefined) return { cluster: "hidden", simulation: notice.name };
-  return { cluster: currentClusterStatus(watch.view, format.nameOf) };
-}
-
-/** `id` is where the run of the started cluster is being saved. */
-export function runInMemory(
-  running: RunningCluster | undefined,
-  id: HistoryPartId | undefined,
-): RunInMemory | undefined {
-  if (running === undefined || id === undefined) return undefined;
-  const { run, history, watch } = running;
-  const opened = {
-    about: null,
-    members: run.members,
-    history,
-    get verdicts() {
-      return watch.verdicts;
-    },
-  };
-  return { id, opened, hasEnded: () => watch.isEnded };
 }

@@ -1,0 +1,3 @@
+// The lazy part of the web page. Whatever the main script imports from here would be loaded with it.
+export { labInReport } from "../../report/simulated/index.ts";
+export { openPageLab, type PageLab } from "./page-lab.ts";

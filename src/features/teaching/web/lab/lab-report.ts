@@ -1,0 +1,100 @@
+import { drawInThread } from "../../../../hosts/web/ui/draw-in-thread.ts";
+import {
+  CannotUnpack,
+  embeddedFiles,
+  htmlOfReport,
+} from "../../../../sources/saved/packed/index.ts";
+import {
+  answersFileName,
+  noAnswers,
+  readAnswers,
+  withStudentName,
+  type PracticeAnswers,
+} from "../../answers/index.ts";
+import { isPracticeOnly } from "../../marking/index.ts";
+import { fieldsIn } from "../../report/index.ts";
+import { simulatedLabReport } from "../../report/simulated/index.ts";
+import type { LabCluster } from "./lab-cluster.ts";
+import { parseLab, serializeLab, type StoredLab } from "./stored-lab.ts";
+import type { PageLabState } from "./page-lab-state.ts";
+
+/** The HTML of the lab as it is at the time of the call. */
+export async function writeLabReport(
+  { task, stored, name }: PageLabState,
+  cluster: LabCluster,
+  practice: PracticeAnswers,
+): Promise<string> {
+  const fields = [
+    { kind: "name", label: "", text: name.trim() } as const,
+    { kind: "studentNumber", label: "", text: stored.studentNumber } as const,
+    ...stored.answers.map(({ question, answer, cluster: about }) => {
+      return {
+        kind: "answer",
+        label: question,
+        text: answer.trim(),
+        ...(about && { cluster: about }),
+      } as const;
+    }),
+  ];
+  // The fields hold the answers, so that an answer that is changed in VS Code comes back, too.
+  const withoutTexts = serializeLab({
+    ...stored,
+    writer: undefined,
+    studentNumber: "",
+    answers: [],
+    report: null,
+  });
+  const run = isPracticeOnly(task) ? null : await cluster.trace();
+  const { questions, practice: practiceTask } = task;
+  return await simulatedLabReport(
+    { run, questions, fields, practice, practiceTask, stored: withoutTexts },
+    drawInThread,
+  );
+}
+
+/** The lab and the exercises in a report that `writeLabReport` has made. Undefined if a part of them is damaged. */
+export async function readLabReport(
+  bytes: Uint8Array,
+  storedText: string,
+): Promise<{ readonly stored: StoredLab; readonly practice: PracticeAnswers } | undefined> {
+  const [lab, practice] = [parseLab(storedText), await practiceIn(bytes)];
+  if (lab === undefined || practice === undefined) return undefined;
+  const fields = fieldsIn(htmlOfReport(bytes)).filter(({ text }) => text !== "");
+  const textOf = (kind: string) => fields.find((field) => field.kind === kind)?.text ?? "";
+  const answers = fields
+    .filter(({ kind }) => kind === "answer" || kind === "earlierAnswer")
+    .map(({ label, text, cluster }) => ({ question: label, answer: text, cluster }));
+  return {
+    stored: { ...lab, studentNumber: textOf("studentNumber"), answers },
+    practice: withStudentName(practice, textOf("name")),
+  };
+}
+
+async function practiceIn(bytes: Uint8Array): Promise<PracticeAnswers | undefined> {
+  const file = embeddedFiles(bytes).find(({ name }) => name === answersFileName);
+  try {
+    const read = file && readAnswers(await file.unpack());
+    return read === undefined ? noAnswers : read.kind === "answers" ? read.answers : undefined;
+  } catch (error) {
+    if (error instanceof CannotUnpack) return undefined;
+    throw error;
+  }
+}
+
+/** The lab in the browser together with that of a report. What the student has typed in the browser stays. */
+export function withReportedLab(
+  own: StoredLab,
+  reported: StoredLab,
+  takesCluster: boolean,
+): StoredLab {
+  const typed = own.answers.filter(({ answer }) => answer.trim() !== "");
+  const added = reported.answers.filter(({ question }) =>
+    typed.every((each) => each.question !== question),
+  );
+  return {
+    ...own,
+    cluster: takesCluster ? reported.cluster : own.cluster,
+    studentNumber: own.studentNumber || reported.studentNumber,
+    answers: [...typed, ...added],
+  };
+}

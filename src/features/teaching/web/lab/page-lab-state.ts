@@ -1,0 +1,99 @@
+import { nameKey } from "../../answers/index.ts";
+import {
+  isOfOtherCluster,
+  lacksCatchUp,
+  simulatedLabProgress,
+  sumOf,
+  type LabProgress,
+  type ReportProgress,
+} from "../../checklist/index.ts";
+import type { MarkedRequirement, Task } from "../../marking/index.ts";
+import { isAboutOwnCluster, labQuestions, normalizeQuestion } from "../../report/index.ts";
+import type { LabCluster } from "./lab-cluster.ts";
+import { reportFileName } from "./report-sheet.ts";
+import { clusterIdOf, labLimits, type StoredLab } from "./stored-lab.ts";
+
+/** All that decides how far a student is, apart from their cluster. */
+export interface PageLabState {
+  readonly task: Task;
+  readonly isTeachersTask: boolean;
+  readonly stored: StoredLab;
+  readonly name: string;
+  readonly practice: MarkedRequirement | undefined;
+}
+
+export function pageLabProgress(lab: PageLabState, cluster: LabCluster): LabProgress {
+  const { task, stored, practice } = lab;
+  const work = {
+    task,
+    taskFile: lab.isTeachersTask ? { path: "", name: "this page", problem: null } : null,
+    cluster: clusterIdOf(stored.cluster),
+    practice,
+    answers: stored.answers.map((each) => ({ ...each, answer: each.answer.trim() })),
+    report: reportProgressOf(lab),
+  };
+  return simulatedLabProgress(work, cluster.runs(), cluster.logs());
+}
+
+/** The questions of the report, with their answers. */
+export function askedQuestions({ task, stored }: PageLabState) {
+  const asked =
+    task.questions.length > 0
+      ? task.questions.map(normalizeQuestion)
+      : Object.values(labQuestions());
+  return asked.map((question) => {
+    const found = stored.answers.find((each) => each.question === question);
+    const isUnconfirmed =
+      found !== undefined && isOfOtherCluster(found, clusterIdOf(stored.cluster));
+    return { question, answer: found?.answer ?? "", isUnconfirmed };
+  });
+}
+
+export function withTypedAnswer(stored: StoredLab, question: string, typed: string): StoredLab {
+  const answer = typed.slice(0, labLimits.answerLength);
+  const isOfCluster = isAboutOwnCluster(question) && answer.trim() !== "";
+  const given = { question, answer, ...(isOfCluster && { cluster: clusterIdOf(stored.cluster) }) };
+  return {
+    ...stored,
+    answers: [...stored.answers.filter((each) => each.question !== question), given],
+  };
+}
+
+/** What a report holds that is written now. */
+export function reportRecordOf(
+  lab: PageLabState,
+  { requirements, catchUp }: LabProgress,
+): StoredLab["report"] {
+  return {
+    cluster: clusterIdOf(lab.stored.cluster),
+    points: sumOf(requirements, "points"),
+    met: requirements.filter(({ verdict }) => verdict === "met").map(({ id }) => id),
+    lacksCatchUp: lacksCatchUp("entries", catchUp),
+    typed: typedText(lab),
+  };
+}
+
+function reportProgressOf(lab: PageLabState): ReportProgress | null {
+  const { report, cluster } = lab.stored;
+  if (report === null) return null;
+  const isOfEarlierCluster = report.cluster !== clusterIdOf(cluster);
+  const asked = askedQuestions(lab);
+  return {
+    ...report,
+    name: reportFileName,
+    isOfEarlierCluster,
+    lacksEdits: report.typed !== typedText(lab),
+    // Unless the report lacks edits, it has what is typed now.
+    hasName: lab.name.trim() !== "",
+    unanswered: asked.filter(({ answer }) => answer.trim() === "").length,
+    hasQuestions: true,
+    unconfirmed: asked.flatMap(({ question, isUnconfirmed }, at) =>
+      isUnconfirmed && !isOfEarlierCluster ? { number: at + 1, question } : [],
+    ),
+  };
+}
+
+function typedText(lab: PageLabState): string {
+  const answers = askedQuestions(lab).map(({ answer }) => answer.trim());
+  return JSON.stringify([nameKey(lab.name), lab.stored.studentNumber.trim(), ...answers]);
+}

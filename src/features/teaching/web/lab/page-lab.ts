@@ -1,0 +1,328 @@
+import { render } from "lit";
+import { calledBy, ownRun } from "../../../../commands/index.ts";
+import { download } from "../../../../hosts/web/ui/files.ts";
+import { showsOwnCluster } from "../../../../hosts/web/window/simulation.ts";
+import type { WebContext } from "../../../../hosts/web/window/web-context.ts";
+import {
+  answersFileName,
+  noAnswers,
+  withStudentName,
+  type PracticeAnswers,
+} from "../../answers/index.ts";
+import { areLogsWorthSeeing, createChecklist, type LabChecklist } from "../../checklist/index.ts";
+import { clusterSituation } from "../../commands/checklist/index.ts";
+import { markPracticeEvidence, type MarkedRequirement, type Task } from "../../marking/index.ts";
+import type { Checklist, ChecklistRequest } from "../../pages/checklist/index.ts";
+import type { PackedTask } from "../../practice/index.ts";
+import type { WebCourse } from "../course.ts";
+import { pageActionOf } from "./checklist-commands.ts";
+import { filesSheet, outputSheet } from "./files-sheet.ts";
+import type { LabCluster } from "./lab-cluster.ts";
+import { LabList, type LabTab } from "./lab-list.ts";
+import { readLabReport, withReportedLab, writeLabReport } from "./lab-report.ts";
+import { labTaskOf } from "./lab-task.ts";
+import { OpenLab } from "./open-lab.ts";
+import { reportFileName, reportSheet, type ReportFormActions } from "./report-sheet.ts";
+import { clusterIdOf, newCluster, type StoredLab } from "./stored-lab.ts";
+import {
+  askedQuestions,
+  pageLabProgress,
+  reportRecordOf,
+  withTypedAnswer,
+  type PageLabState,
+} from "./page-lab-state.ts";
+
+/** Undefined, after a message, if the teacher's task is damaged. */
+export async function openPageLab(
+  context: WebContext,
+  course: WebCourse,
+  packed: PackedTask | undefined,
+): Promise<PageLab | undefined> {
+  const task = labTaskOf(packed);
+  if (task === undefined) {
+    return void context.host.refuse(
+      "The task in this page cannot be read. Get the page again from your teacher.",
+    );
+  }
+  await course.guide.session.refresh();
+  return new PageLab(context, course, task, packed !== undefined);
+}
+
+const inOtherTab: Checklist = {
+  note: {
+    text: "Your lab goes on in another tab.",
+    isProblem: false,
+    button: { key: "continue", label: "Continue Here", isPrimary: true },
+  },
+  items: [],
+  current: "",
+  labels: { next: "", answer: "", noAnswer: "", unconfirmed: "", keep: "" },
+};
+
+/** Your Lab in the web page: the list, and beside it the cluster, the nodes' files or the report. */
+export class PageLab {
+  readonly #context: WebContext;
+  readonly #course: WebCourse;
+  readonly #task: Task;
+  readonly #isTeachersTask: boolean;
+  readonly #lab: OpenLab;
+  readonly #list: LabList;
+  /** What the sheet shows while it is in front. */
+  #sheet: Exclude<LabTab, "cluster"> = "files";
+  #shown: LabChecklist | undefined;
+  #stepToOpen: string | undefined;
+  readonly #pressed = new Set<string>();
+  #marked: { readonly answers: PracticeAnswers; readonly practice: MarkedRequirement | undefined } =
+    { answers: noAnswers, practice: undefined };
+  /** The name as it stands in its field, while the student types it. */
+  #typedName: string | undefined;
+  #isWriting = false;
+
+  constructor(context: WebContext, course: WebCourse, task: Task, isTeachersTask: boolean) {
+    const { shell, panel } = context;
+    this.#context = context;
+    this.#course = course;
+    this.#task = task;
+    this.#isTeachersTask = isTeachersTask;
+    this.#lab = new OpenLab(context, course.labKey, this.#size);
+    this.#list = new LabList(shell.containers.list, {
+      onRequest: (request) => void this.#do(request),
+      onTab: (tab) => void this.#showTab(tab),
+    });
+    const draw = () => this.#draw();
+    for (const listen of [
+      this.#lab.onDidChange,
+      shell.onDidChange,
+      panel.onDidChange,
+      course.onDidChange,
+    ])
+      listen(draw);
+    document.addEventListener("visibilitychange", draw);
+    course.onDidRemove(() => void this.#forget());
+    addEventListener("beforeunload", (event) => {
+      if (!this.#lab.canStore && this.#shown?.handIn.kind !== "ready") event.preventDefault();
+    });
+    shell.add({
+      area: "menu",
+      label: "Start Over…",
+      icon: "debug-restart",
+      press: () => this.#startOver(),
+      isOffered: () => this.#isShown,
+    });
+  }
+
+  /** Returns false if the student has cancelled. */
+  show(): Promise<boolean> {
+    return this.#showTab("cluster");
+  }
+
+  /** Takes over the name, the answers and the cluster of the student's report. */
+  async continueFrom(report: Uint8Array, storedText: string): Promise<void> {
+    const { host } = this.#context;
+    const damaged =
+      "Nothing was loaded. This report is damaged, or comes from a newer version of this page.";
+    const read = await readLabReport(report, storedText);
+    if (read === undefined) return void host.refuse(damaged);
+    if (!(await this.#course.file.merge(read.practice)) || !(await this.show())) return;
+    this.#typedName = undefined;
+    const own = this.#lab.current?.stored;
+    if (own === undefined) return;
+    const takesCluster = await this.#prefersReported(own, read.stored);
+    const merged = withReportedLab(this.#lab.current?.stored ?? own, read.stored, takesCluster);
+    if (!takesCluster) this.#lab.change(() => merged);
+    else if (!(await this.#lab.replace(merged)))
+      return void host.refuse("The cluster of this report is too large to continue.");
+    await this.show();
+    host.showDoneStatus(takesCluster ? "Your lab is loaded." : "Your answers are loaded.");
+  }
+
+  async #prefersReported(
+    { cluster: own }: StoredLab,
+    { cluster: reported }: StoredLab,
+  ): Promise<boolean> {
+    if (clusterIdOf(own) === clusterIdOf(reported))
+      return reported.actions.length > own.actions.length;
+    if (own.actions.every(({ action }) => action.kind === "pause" || action.kind === "resume"))
+      return true;
+    return await this.#context.host.confirmed({
+      question: "Go on with the cluster of the report?",
+      detail: "The steps that you have done with the cluster in this browser then no longer count.",
+      yes: "Use the Report's Cluster",
+    });
+  }
+
+  get #size(): number {
+    return Math.max(this.#task.nodes, 3);
+  }
+
+  get #isShown(): boolean {
+    const { front, isSlide } = this.#context.shell;
+    return front === "sheet" || (front === "panel" && !isSlide && showsOwnCluster(this.#context));
+  }
+
+  async #showTab(tab: LabTab): Promise<boolean> {
+    const { lab, panel, shell } = this.#context;
+    try {
+      await this.#lab.open();
+    } catch (error) {
+      if (error instanceof DOMException && error.name === "AbortError") return false;
+      throw error;
+    }
+    const own = ownRun(lab);
+    if (own !== undefined && panel.run !== own.run) panel.showRun(own);
+    if (tab !== "cluster") this.#sheet = tab;
+    shell.toFront(tab === "cluster" ? "panel" : "sheet");
+    this.#draw();
+    return true;
+  }
+
+  async #do(request: ChecklistRequest): Promise<void> {
+    if (request.kind === "typed") return this.#form.typeAnswer(request.question, request.answer);
+    if (request.kind === "opened") this.#stepToOpen = undefined;
+    if (request.kind === "press" && !this.#pressed.has(request.key)) {
+      this.#pressed.add(request.key);
+      await this.#press(request.key).finally(() => this.#pressed.delete(request.key));
+    }
+    this.#draw();
+  }
+
+  async #press(key: string): Promise<unknown> {
+    const action = this.#shown?.actions.get(key);
+    if (action?.kind === "openStep") this.#stepToOpen = this.#shown?.handIn.missingStep;
+    if (this.#shown === undefined || action?.kind === "openStep") return await this.show();
+    const wanted = action && pageActionOf(action);
+    if (wanted === undefined) return undefined;
+    if (wanted.kind === "tab") return await this.#showTab(wanted.tab);
+    if (!wanted.isOnCluster) return await this.#context.host.execute(wanted.id);
+    await this.show();
+    return await this.#context.host.execute(wanted.id, wanted.given, calledBy("panel"));
+  }
+
+  readonly #form: ReportFormActions = {
+    typeName: (name) => {
+      this.#typedName = name;
+      void this.#course.guide.session.store((answers) => withStudentName(answers, name));
+    },
+    typeStudentNumber: (studentNumber) => this.#lab.change((lab) => ({ ...lab, studentNumber })),
+    typeAnswer: (question, answer) =>
+      this.#lab.change((lab) => withTypedAnswer(lab, question, answer)),
+    download: () => void this.#download(),
+  };
+
+  async #download(): Promise<void> {
+    const { host } = this.#context;
+    await this.#course.guide.session.settled();
+    this.#lab.change();
+    const { current } = this.#lab;
+    if (current === undefined || this.#isWriting) return;
+    const student = this.#student(current.stored);
+    const report = reportRecordOf(student, pageLabProgress(student, current.cluster));
+    this.#isWriting = true;
+    try {
+      const html = await host.withProgressIfLong("Writing your report", async (signal) => {
+        const written = await writeLabReport(student, current.cluster, this.#marked.answers);
+        return signal.aborted ? undefined : written;
+      });
+      if (html === undefined) return;
+      download(reportFileName, "text/html", html);
+      this.#lab.change((lab) => ({ ...lab, report }));
+    } catch (error) {
+      host.output.error(error);
+      host.notify("error", `The report could not be written: ${String(error)}`, []);
+    } finally {
+      this.#isWriting = false;
+      this.#draw();
+    }
+  }
+
+  async #startOver(): Promise<void> {
+    const isSure = await this.#context.host.confirmed({
+      question: "Start over with a new cluster?",
+      detail:
+        "The steps that you have done with this cluster then no longer count. Your answers and exercises are kept.",
+      yes: "Start Over",
+    });
+    if (!isSure || !(await this.show())) return;
+    const stored = this.#lab.current?.stored;
+    if (stored !== undefined)
+      await this.#lab.replace({ ...stored, cluster: newCluster(this.#size) });
+    await this.show();
+  }
+
+  async #forget(): Promise<void> {
+    const wasShown = this.#isShown;
+    this.#typedName = undefined;
+    await this.#lab.close();
+    if (wasShown) await this.show();
+  }
+
+  #student(stored: StoredLab): PageLabState {
+    const { answers } = this.#course;
+    const [task, isTeachersTask] = [this.#task, this.#isTeachersTask];
+    // Marking plays the puzzles again, so it is done only after a change.
+    if (answers !== this.#marked.answers || (task.practice && !this.#marked.practice)) {
+      const evidence = { file: answersFileName, answers, isDamaged: false };
+      this.#marked = {
+        answers,
+        practice: task.practice && markPracticeEvidence(evidence, task.practice),
+      };
+    }
+    const name = this.#typedName ?? answers.name;
+    return { task, isTeachersTask, stored, name, practice: this.#marked.practice };
+  }
+
+  #draw(): void {
+    const { shell } = this.#context;
+    const { current } = this.#lab;
+    const isShown = this.#isShown;
+    shell.containers.list.hidden = !isShown;
+    const { cluster } = current?.cluster.running ?? {};
+    if (isShown && !document.hidden) cluster?.goOn?.();
+    else cluster?.standStill?.();
+    if (shell.front !== "sheet") this.#typedName = undefined;
+    if (!isShown) return;
+    if (current !== undefined) return this.#drawLab(current.stored, current.cluster);
+    this.#shown = undefined;
+    this.#list.show(inOtherTab, "", "cluster");
+    shell.toFront("panel");
+  }
+
+  #drawLab(stored: StoredLab, cluster: LabCluster): void {
+    const { lab, shell } = this.#context;
+    const tab = shell.front === "sheet" ? this.#sheet : "cluster";
+    const student = this.#student(stored);
+    const progress = pageLabProgress(student, cluster);
+    const hasSeenLogs =
+      areLogsWorthSeeing(progress) && (tab === "files" || stored.cluster.hasSeenLogs);
+    if (hasSeenLogs !== stored.cluster.hasSeenLogs)
+      return this.#lab.change((each) => ({ ...each, cluster: { ...each.cluster, hasSeenLogs } }));
+    const shown = (this.#shown = createChecklist(progress, {
+      ...clusterSituation(lab),
+      isTourTaken: this.#marked.answers.lessons.includes("tour"),
+      hasSubmitted: stored.cluster.actions.some(({ action }) => action.kind === "submit"),
+      seenLogs: hasSeenLogs ? progress.logs : [],
+    }));
+    const opens = this.#stepToOpen !== undefined && { opens: this.#stepToOpen };
+    this.#list.show(
+      { ...shown.checklist, ...opens, pressed: [...this.#pressed] },
+      shown.summary,
+      tab,
+    );
+    if (tab === "cluster") return;
+    const form = {
+      name: student.name,
+      studentNumber: stored.studentNumber,
+      answers: askedQuestions(student),
+      labels: shown.checklist.labels,
+      status: shown.handIn.text,
+      isWriting: this.#isWriting,
+    };
+    const sheet =
+      tab === "report"
+        ? reportSheet(form, this.#form)
+        : tab === "files"
+          ? filesSheet(cluster)
+          : outputSheet(cluster);
+    render(sheet, shell.containers.sheet);
+  }
+}

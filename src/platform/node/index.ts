@@ -53,3 +53,4 @@ export {
   type ThreadSpec,
 } from "./thread.ts";
 export { createPathShortener } from "./short-paths.ts";
+export { openFlags } from "./open-flags.ts";

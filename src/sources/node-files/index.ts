@@ -16,7 +16,8 @@ export {
 } from "./causes/condensed-problems.ts";
 export { isBlankLastLine, isErrorOrWarning } from "./causes/cause.ts";
 export { restoredTextOf } from "./causes/restored-text.ts";
-export { entryMarks, type EntryMark } from "./editor/entry-notes.ts";
+export { entryMarks } from "./editor/entry-notes.ts";
+export type { EntryMark } from "./editor/line-highlight.ts";
 export { termColoursOfFolder } from "./editor/folder-colours.ts";
 export { highlightsIn } from "./editor/highlights.ts";
 export {

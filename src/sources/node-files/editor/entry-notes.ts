@@ -2,14 +2,18 @@ import type { LogDocument } from "../documents/documents.ts";
 import { entryOf } from "../documents/log-shape.ts";
 import type { FolderAnalysis } from "../rules/folder-analysis.ts";
 import { isDisputed, storedEntryStatusOf } from "../rules/entry-status.ts";
+import type { EntryMark } from "./line-highlight.ts";
 
 /**
  * The sign before an entry. It is `open` if the files do not show that the entry is committed, and `plain` if no file
  * could show that.
  */
-export const entryMarks = { committed: "✓", open: "?", differs: "≠", plain: "" } as const;
-
-export type EntryMark = keyof typeof entryMarks;
+export const entryMarks = {
+  committed: "✓",
+  open: "?",
+  differs: "≠",
+  plain: "",
+} as const satisfies Record<EntryMark, string>;
 
 /** The word after an entry without a command. A narrow editor has room for five letters, and a note does not wrap. */
 export function entryNoteOf({ shape }: LogDocument, index: number): string {

@@ -1,5 +1,4 @@
 import type { ColumnSpan } from "../../file-text/index.ts";
-import type { EntryMark } from "./entry-notes.ts";
 
 /** How the editor draws a line. A line with several entries has one highlight for each. */
 export interface LineHighlight {
@@ -105,3 +104,5 @@ export function withLabel(text: string, label: RegExp, number: ColumnSpan): Colu
 const maxLabelLength = 20;
 
 export const termKey = /["'][tT]erm["'] {0,4}: {0,8}$/;
+
+export type EntryMark = "committed" | "open" | "differs" | "plain";

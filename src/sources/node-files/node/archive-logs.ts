@@ -2,7 +2,7 @@ import { open } from "node:fs/promises";
 import { posix } from "node:path";
 import { pipeline } from "node:stream";
 import { createGunzip } from "node:zlib";
-import { retryRead } from "../../../platform/node/index.ts";
+import { openFlags, retryRead } from "../../../platform/node/index.ts";
 import { errorName } from "../../../cluster/index.ts";
 import { textOfBytes } from "../../../platform/index.ts";
 import type { LineForm } from "../../other-logs/index.ts";
@@ -16,13 +16,13 @@ import {
 import { NamesTooLong } from "./archive-names.ts";
 import { mayHoldLogs } from "./exports/export-format.ts";
 import { inputLimits } from "./input-limits.ts";
-import { openFlags, type OmittedFile } from "./lab-files.ts";
 import { readFileChunks, readLogFromChunks, smallChunkBytes } from "./lab-log-file.ts";
 import type { ReadLimits } from "./lab-log-file.ts";
-import type { FileNotice, LogReadResult } from "./notice.ts";
+import type { FileNotice, OmittedFile } from "./notice.ts";
 import { peekStream, type PeekedStream } from "./peek-stream.ts";
 import { tarMembers } from "./tar-members.ts";
 import { zipMembers, type ArchiveMember } from "./zip-members.ts";
+import type { LogReadResult } from "./log-read-result.ts";
 
 /** The files of an archive that may be logs, and the notices. Both are named by their paths in the archive. */
 export interface ArchiveLogs {

@@ -1,7 +1,7 @@
 import { lstat, open } from "node:fs/promises";
 import { basename } from "node:path";
 import { encodingOf, textOfBytes } from "../../../platform/index.ts";
-import { retryRead } from "../../../platform/node/index.ts";
+import { openFlags, retryRead } from "../../../platform/node/index.ts";
 import {
   findEntries,
   findEntryMarker,
@@ -10,7 +10,7 @@ import {
   maxSampleLength,
   withLineFeeds,
 } from "../../file-text/index.ts";
-import { maxLabFileBytes, openFlags, readLabFile } from "./lab-files.ts";
+import { maxLabFileBytes, readLabFile } from "./lab-files.ts";
 
 export interface ExaminedFile {
   /** The first bytes, which tell its format. */

@@ -1,6 +1,7 @@
 import { emptyLineCounts, type StatementAtLine } from "../../other-logs/index.ts";
 import type { ExportedLog } from "./exports/export-row-buffer.ts";
-import { joinedNotices, type FileNotice, type LogReadResult } from "./notice.ts";
+import { joinedNotices, type FileNotice } from "./notice.ts";
+import type { LogReadResult } from "./log-read-result.ts";
 
 /** Gives the lines of a node's log the numbers that they have in the export. */
 export function withExportLineNumbers(

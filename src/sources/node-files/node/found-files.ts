@@ -10,12 +10,12 @@ import {
 import { isNamedAsLog, type UndecodedBytes } from "../../file-text/index.ts";
 import { inputDoubtsIn, withInputDoubts } from "./input-doubts.ts";
 import { LabFolder } from "../lab-folder.ts";
-import type { OmittedFile } from "./lab-files.ts";
 import type { ReadLimits, WithLineBudget } from "./lab-log-file.ts";
 import { heapBytesOfEntries } from "./line-budget.ts";
 import type { FoundLinesFile } from "./lines-file.ts";
-import type { FileNotice, LogReadResult } from "./notice.ts";
+import type { FileNotice, OmittedFile } from "./notice.ts";
 import type { NodeWal } from "../../live/written/index.ts";
+import type { LogReadResult } from "./log-read-result.ts";
 
 /** Files that are checked together, and all that the user must know about reading them. */
 export class FoundFiles {

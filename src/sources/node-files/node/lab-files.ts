@@ -1,8 +1,8 @@
-import { constants, type Stats } from "node:fs";
+import type { Stats } from "node:fs";
 import { lstat, open, readdir, type FileHandle } from "node:fs/promises";
 import { errorName } from "../../../cluster/index.ts";
 import { runInTimeSlices, TimeSlicer, encodingOf } from "../../../platform/index.ts";
-import { listFolder, retryRead } from "../../../platform/node/index.ts";
+import { openFlags, listFolder, retryRead } from "../../../platform/node/index.ts";
 import {
   conflictCopiesAmong,
   fileKindOfName,
@@ -13,7 +13,7 @@ import {
   type UndecodedBytes,
 } from "../../file-text/index.ts";
 import { isMembersFile } from "../index.ts";
-import type { FileNotice } from "./notice.ts";
+import type { FileNotice, OmittedFile } from "./notice.ts";
 
 /** The result of reading one file of a lab. */
 export type LabFileReadResult =
@@ -34,11 +34,6 @@ export interface LabFileListing {
   readonly names: readonly string[];
   /** Files that are not read, each with the reason. */
   readonly left: readonly OmittedFile[];
-}
-
-export interface OmittedFile {
-  readonly name: string;
-  readonly notice: FileNotice;
 }
 
 /** VS Code gives no larger document to an extension, so we read no larger file from disk either. */
@@ -112,10 +107,6 @@ export async function readLabFile(path: string): Promise<LabFileReadResult> {
     return noticeOf({ kind: "unreadable", error: code });
   }
 }
-
-/** Opens a file for reading, but follows no link and waits for no pipe. Windows lacks the last two flags. */
-export const openFlags =
-  constants.O_RDONLY | (constants.O_NOFOLLOW ?? 0) | (constants.O_NONBLOCK ?? 0);
 
 const pieceBytes = 1024 * 1024;
 

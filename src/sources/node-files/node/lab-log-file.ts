@@ -1,6 +1,6 @@
 import { lstat, open, type FileHandle } from "node:fs/promises";
 import { basename } from "node:path";
-import { retryRead } from "../../../platform/node/index.ts";
+import { openFlags, retryRead } from "../../../platform/node/index.ts";
 import { errorName } from "../../../cluster/index.ts";
 import {
   contextCharacters,
@@ -27,13 +27,13 @@ import { findExcessEarly, type ExportLimits } from "./exports/export-size.ts";
 import { ExportRowBuffer } from "./exports/export-row-buffer.ts";
 import { gunzipped } from "./gunzipped.ts";
 import { inputLimits } from "./input-limits.ts";
-import { openFlags } from "./lab-files.ts";
 import { LineBudget } from "./line-budget.ts";
 import { LogDecoder } from "./log-decoder.ts";
-import { joinedNotices, type FileNotice, type LogReadResult } from "./notice.ts";
+import { joinedNotices, type FileNotice } from "./notice.ts";
 import { peekStream } from "./peek-stream.ts";
 import { StringInterner } from "./string-interner.ts";
 import { WordSearch } from "./word-search.ts";
+import type { LogReadResult } from "./log-read-result.ts";
 
 /** The file is read in pieces of this size. Larger ones stay in memory long after they were read. */
 const chunkBytes = 256 * 1024;

@@ -1,6 +1,5 @@
 import { counted } from "../../../cluster/index.ts";
 import { unreachable } from "../../../raft/index.ts";
-import type { LabLog } from "../../other-logs/index.ts";
 import { formatLimitedList, sanitizeForDisplay } from "../../file-text/index.ts";
 import { byteLimitText, inputLimits } from "./input-limits.ts";
 import { oneLine } from "./message-text.ts";
@@ -79,10 +78,9 @@ export type FileNotice =
   /** These logs of the folder are too long for the editor. `unseen` files were not even looked at. */
   | { readonly kind: "notCompared"; readonly logs: readonly string[]; readonly unseen: number };
 
-/** A log of another program. The notice says if the log was read only in part, or is in UTF-16. */
-export interface LogReadResult {
-  readonly document: LabLog;
-  readonly notice: FileNotice | null;
+export interface OmittedFile {
+  readonly name: string;
+  readonly notice: FileNotice;
 }
 
 export function joinedNotices(all: readonly (FileNotice | null)[]): FileNotice | null {

@@ -3,7 +3,8 @@ import type { LogIndex } from "../../../../raft/index.ts";
 import { isPersistenceKnown } from "../../cluster/node-status.ts";
 import { traitsOf, type EntryCopy, type SelectionDetail } from "../../protocol/protocol.ts";
 import { forecastBox } from "./forecast.ts";
-import { hint, nodeLink, renderReasons, termChip, type InspectorContext } from "./widgets.ts";
+import { hint, nodeLink, renderReasons, termChip } from "./widgets.ts";
+import type { InspectorContext } from "../../drawing/view/inspector-context.ts";
 
 type EntryDetail = Extract<SelectionDetail, { readonly kind: "entry" }>;
 

@@ -2,7 +2,8 @@ import { html, nothing, type TemplateResult } from "lit";
 import { formatSourceLocation } from "../../../wording/index.ts";
 import { traitsOf, type FindingLine } from "../../protocol/protocol.ts";
 import { paperSectionBadge } from "../../drawing/view/paper-section-badge.ts";
-import { actionButtons, goToCodeAction, hint, type InspectorContext } from "./widgets.ts";
+import { actionButtons, goToCodeAction, hint } from "./widgets.ts";
+import type { InspectorContext } from "../../drawing/view/inspector-context.ts";
 
 /** The findings of the checks, with buttons that lead to the moments that prove them. */
 export function renderFindings(chosen: number | null, context: InspectorContext): TemplateResult {

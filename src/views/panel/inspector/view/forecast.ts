@@ -3,7 +3,7 @@ import { roundedMillis } from "../../cluster/node-status.ts";
 import { hasDiagnosis, type ForecastPicture } from "../../protocol/protocol.ts";
 import type { ForecastSentence } from "../../../wording/index.ts";
 import { paperSectionBadge } from "../../drawing/view/paper-section-badge.ts";
-import type { InspectorContext } from "./widgets.ts";
+import type { InspectorContext } from "../../drawing/view/inspector-context.ts";
 
 /**
  * What must happen before something changes. Empty while the host's response is still about another

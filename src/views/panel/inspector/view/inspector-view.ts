@@ -15,7 +15,6 @@ import { renderFindings } from "./findings.ts";
 import { renderMessageDetails } from "./message.ts";
 import { renderRestartDetails } from "./restart.ts";
 import { renderSummary } from "./summary.ts";
-import type { InspectorContext } from "./widgets.ts";
 import { renderFigure2Rules } from "./rules.ts";
 import {
   consumeEvent,
@@ -23,6 +22,7 @@ import {
   isolateButtonKeys,
 } from "../../drawing/view/roving-tabindex.ts";
 import type { ViewContext, View } from "../../drawing/view/view.ts";
+import type { InspectorContext } from "../../drawing/view/inspector-context.ts";
 
 /**
  * While time goes on by itself, the inspector is drawn at this interval of real time. Nobody can

@@ -4,7 +4,8 @@ import {
   linkConditionsOf,
   type LinkEnds,
 } from "../../cluster/link-status.ts";
-import { nodeLink, renderFields, type InspectorContext } from "./widgets.ts";
+import { nodeLink, renderFields } from "./widgets.ts";
+import type { InspectorContext } from "../../drawing/view/inspector-context.ts";
 
 /** A link between two nodes, and what happens to messages in each direction. */
 export function renderLinkDetails(ends: LinkEnds, context: InspectorContext): TemplateResult {

@@ -10,8 +10,8 @@ import {
   renderFields,
   renderReasons,
   termChip,
-  type InspectorContext,
 } from "./widgets.ts";
+import type { InspectorContext } from "../../drawing/view/inspector-context.ts";
 
 type MessageDetail = Extract<SelectionDetail, { readonly kind: "message" }>;
 

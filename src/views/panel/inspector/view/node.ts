@@ -18,11 +18,11 @@ import {
   renderFields,
   renderReasons,
   termChip,
-  type InspectorContext,
   type InspectorField,
 } from "./widgets.ts";
 import { renderProgramDetails } from "./program.ts";
 import { withCould } from "../../drawing/view/could.ts";
+import type { InspectorContext } from "../../drawing/view/inspector-context.ts";
 
 /** How many of the last entries are shown. With more, the rest of the state would be out of sight. */
 const shownEntries = 6;

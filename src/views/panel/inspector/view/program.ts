@@ -14,12 +14,12 @@ import {
   type VariableHistoryPage,
   type VariableLine,
 } from "../../protocol/protocol.ts";
-import type { InspectorContext } from "./widgets.ts";
 import {
   consumeEvent,
   hasModifier,
   isolateButtonKeys,
 } from "../../drawing/view/roving-tabindex.ts";
+import type { InspectorContext } from "../../drawing/view/inspector-context.ts";
 
 /** The student's own variables of a node, and what the node has printed last. */
 export function renderProgramDetails(

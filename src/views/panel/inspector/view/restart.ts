@@ -1,5 +1,6 @@
 import { html, nothing, type TemplateResult } from "lit";
-import { hint, renderFields, renderReasons, type InspectorContext } from "./widgets.ts";
+import { hint, renderFields, renderReasons } from "./widgets.ts";
+import type { InspectorContext } from "../../drawing/view/inspector-context.ts";
 
 /** What the disk of a restarted node has kept, and what its crash has lost. */
 export function renderRestartDetails({

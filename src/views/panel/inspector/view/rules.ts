@@ -1,7 +1,8 @@
 import { html, nothing, type TemplateResult } from "lit";
 import { ruleGroups, type FormattedRule } from "../figure-2-rules.ts";
-import { hint, type InspectorContext } from "./widgets.ts";
+import { hint } from "./widgets.ts";
 import { forecastBox } from "./forecast.ts";
+import type { InspectorContext } from "../../drawing/view/inspector-context.ts";
 
 /** The rules of Figure 2. The rules that were followed at this moment stand out. */
 export function renderFigure2Rules(context: InspectorContext): TemplateResult {

@@ -5,8 +5,8 @@ import { linkLabel } from "../../cluster/link-status.ts";
 import { isStaleLeader, nodeLabel } from "../../cluster/node-status.ts";
 import { traitsOf, type Could, type NodePicture, type Selection } from "../../protocol/protocol.ts";
 import { formatMessageStatus } from "../model.ts";
-import type { InspectorContext } from "./widgets.ts";
 import { withCould } from "../../drawing/view/could.ts";
+import type { InspectorContext } from "../../drawing/view/inspector-context.ts";
 
 /** The selection in two lines. The raised story has the rest. */
 export function renderSummary(

@@ -2,18 +2,11 @@ import { html, nothing, type TemplateResult } from "lit";
 import { termColourStyle } from "../../../frame/view/index.ts";
 import { filterAvailableButtons } from "../../cluster/available-commands.ts";
 import type { PanelAction } from "../../cluster/panel-action.ts";
-import type { CommandTarget, Could, PanelPicture } from "../../protocol/protocol.ts";
+import type { CommandTarget, Could } from "../../protocol/protocol.ts";
 import type { CitedSentence } from "../../../wording/index.ts";
-import type { ViewContext } from "../../drawing/view/view.ts";
 import { paperSectionBadge } from "../../drawing/view/paper-section-badge.ts";
 import { withCould } from "../../drawing/view/could.ts";
-
-/** What the parts of the inspector need to draw themselves. */
-export interface InspectorContext extends ViewContext {
-  readonly picture: PanelPicture;
-  readonly time: number;
-  readonly nameOf: (id: string) => string;
-}
+import type { InspectorContext } from "../../drawing/view/inspector-context.ts";
 
 /**
  * The number of a term, in the term's colour. The page may not use `style` attributes, so a class

@@ -6,7 +6,8 @@ import { root } from "../../tools/setup/npm.mjs";
 const runtime = [
   "platform",
   "sources/live",
-  "sources/node-files/node",
+  "sources/node-files/disk",
+  "sources/other-logs/node",
   "node",
   "processes",
   "wires",

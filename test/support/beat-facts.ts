@@ -1,5 +1,5 @@
 import { Run, type RunSource } from "../../src/run/index.ts";
-import { formatSceneNode } from "../../src/views/panel/beats/scene-labels.ts";
+import { formatSceneNode } from "../../src/views/panel/lessons/scene-labels.ts";
 import { remainingTimer } from "../../src/views/panel/cluster/node-status.ts";
 import type { PanelPicture } from "../../src/views/panel/index.ts";
 import { messagePosition } from "../../src/views/panel/ring/message-position.ts";

@@ -8,7 +8,7 @@ import type { Action, Member } from "../../src/cluster/index.ts";
 import { History } from "../../src/run/history/index.ts";
 import { buildLoggedRun } from "../../src/features/program-logs/playback/logged-run.ts";
 import { LabFolder } from "../../src/sources/node-files/index.ts";
-import { readLineForms } from "../../src/sources/node-files/node/lines-file.ts";
+import { readLineForms } from "../../src/sources/node-files/disk/lines-file.ts";
 import {
   isLive,
   type BeatPicture,

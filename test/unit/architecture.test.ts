@@ -324,7 +324,8 @@ function fileAccessIn(text: string): readonly string[] {
 const withFiles = [
   "platform",
   "sources/live",
-  "sources/node-files",
+  "sources/other-logs/node",
+  "sources/node-files/disk",
   "sources/saved",
   "features/go-lab",
   "features/go-lab/cli",

@@ -79,8 +79,20 @@ const mainLayers: readonly Layer[] = [
     imports: [...core, "platform", "rules", "sources/file-text"],
   },
   {
+    folder: "sources/other-logs/node",
+    job: "reads such logs from files, archives and exports",
+    imports: [...core, "platform", "sources/file-text", "sources/other-logs"],
+    packages: ["@streamparser/json", "csv-parse", "yauzl", "modern-tar"],
+    usedOnlyBy: [
+      "sources/node-files/disk",
+      "hosts/cli",
+      "hosts/language-server/other-logs",
+      "features",
+    ],
+  },
+  {
     folder: "sources/node-files",
-    job: "finds and judges the files of a folder",
+    job: "checks the files of a folder together",
     imports: [
       ...core,
       "platform",
@@ -92,7 +104,21 @@ const mainLayers: readonly Layer[] = [
       "sources/scenario",
       "sources/settings",
     ],
-    packages: ["@streamparser/json", "csv-parse", "modern-tar", "yauzl", "valibot"],
+    packages: ["valibot"],
+  },
+  {
+    folder: "sources/node-files/disk",
+    job: "finds these files on a disk, and reads them",
+    imports: [
+      ...core,
+      "platform",
+      "sources/file-text",
+      "sources/other-logs",
+      "sources/node-files",
+      "sources/live",
+      "sources/settings",
+    ],
+    packages: ["node", "valibot"],
   },
   {
     folder: "sources/saved",
@@ -230,7 +256,7 @@ const featureLayers: readonly Layer[] = [
   {
     folder: "features/message-checks/wording",
     job: "findings, and what was checked, in words",
-    imports: ["rules", "sources/node-files", "views/wording", "features/message-checks/observed"],
+    imports: ["rules", "sources/file-text", "views/wording", "features/message-checks/observed"],
   },
 
   {

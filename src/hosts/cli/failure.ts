@@ -1,4 +1,4 @@
-import { oneLine } from "../../sources/node-files/node/index.ts";
+import { oneLine } from "../../sources/file-text/index.ts";
 import type { Terminal } from "./terminal.ts";
 
 /** The exit code of every subcommand if the command is wrong, or a file cannot be read or written. */

@@ -1,7 +1,7 @@
 import { join } from "node:path";
 import { listFolder } from "../../platform/node/index.ts";
 import { errorName } from "../../cluster/index.ts";
-import { findInFolders, type FoundFiles } from "../../sources/node-files/node/index.ts";
+import { findInFolders, type FoundFiles } from "../../sources/node-files/disk/index.ts";
 import { isIgnoredName } from "../../sources/file-text/index.ts";
 
 /** A folder that could not be read, and the system's name for the error, such as `EACCES`. */

@@ -2,7 +2,7 @@ import { join } from "node:path";
 import { errorName } from "../../cluster/index.ts";
 import { pathExists } from "../../platform/node/index.ts";
 import type { Run } from "../../run/index.ts";
-import { oneLine } from "../../sources/node-files/node/index.ts";
+import { oneLine } from "../../sources/file-text/index.ts";
 import {
   isNamedAsPage,
   plainPageName,

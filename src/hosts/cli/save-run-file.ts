@@ -8,7 +8,7 @@ import {
   temporaryPathBeside,
 } from "../../platform/node/index.ts";
 import type { Bookmark, Run } from "../../run/index.ts";
-import { oneLine } from "../../sources/node-files/node/index.ts";
+import { oneLine } from "../../sources/file-text/index.ts";
 import { runMetadataOf, saveRun } from "../../sources/saved/index.ts";
 import type { Terminal } from "./terminal.ts";
 

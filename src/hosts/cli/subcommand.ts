@@ -1,6 +1,6 @@
 import { parseArgs, type ParseArgsConfig } from "node:util";
 import { NoTemporaryFolder } from "../../platform/node/index.ts";
-import { oneLine } from "../../sources/node-files/node/index.ts";
+import { oneLine } from "../../sources/file-text/index.ts";
 import { errorExitCode, fail, UsageError } from "./failure.ts";
 import type { Terminal } from "./terminal.ts";
 

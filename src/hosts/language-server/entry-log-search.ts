@@ -4,7 +4,7 @@ import {
   entryLogsOfNodeFolders,
   examineFile,
   hasOwnCluster,
-} from "../../sources/node-files/node/index.ts";
+} from "../../sources/node-files/disk/index.ts";
 import { fileKindOfName, formatDetectionBytes, groupLogs } from "../../sources/file-text/index.ts";
 import { QuietFiles, type QuietTiming } from "./quiet-files.ts";
 

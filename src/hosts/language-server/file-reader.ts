@@ -6,14 +6,14 @@ import {
   isSameOriginal,
   isNamedAfterAddress,
   type UndecodedBytes,
+  type FileNotice,
 } from "../../sources/file-text/index.ts";
 import type { GivenKind } from "../../sources/node-files/index.ts";
 import {
   maxLabFiles,
   readLabFile,
-  type FileNotice,
   type LabFileReadResult,
-} from "../../sources/node-files/node/index.ts";
+} from "../../sources/node-files/disk/index.ts";
 import type { FileScanner } from "./file-scanner.ts";
 import type { FolderChecker } from "./folder-checker.ts";
 import { OpenDocument } from "./open-document.ts";

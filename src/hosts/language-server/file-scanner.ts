@@ -6,7 +6,7 @@ import {
   isLabFileName,
   maxLabFiles,
   type FileVersion,
-} from "../../sources/node-files/node/index.ts";
+} from "../../sources/node-files/disk/index.ts";
 import { EntryLogSearch } from "./entry-log-search.ts";
 import type { LabTiming } from "./lab-timing.ts";
 

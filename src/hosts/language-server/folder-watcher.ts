@@ -2,7 +2,7 @@ import { watch, type FSWatcher } from "node:fs";
 import { realpath } from "node:fs/promises";
 import { isAbsolute } from "node:path";
 import { setTimeout } from "node:timers/promises";
-import { isLabFileName } from "../../sources/node-files/node/index.ts";
+import { isLabFileName } from "../../sources/node-files/disk/index.ts";
 
 /** The nodes write their files at almost the same time. One reading should see them all. */
 const gatherMillis = 10;

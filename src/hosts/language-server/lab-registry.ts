@@ -19,7 +19,7 @@ import {
   isWithin,
   linesFileName,
   type LinesFileProblem,
-} from "../../sources/node-files/node/index.ts";
+} from "../../sources/node-files/disk/index.ts";
 import { noticeToDiagnostic, toDiagnostic } from "./to-lsp.ts";
 
 /** The functions of the editor that `LabRegistry` uses. */

@@ -1,6 +1,5 @@
 import { unreachable } from "../../raft/index.ts";
-import type { HoverPart } from "../../sources/file-text/index.ts";
-import { formatPaperSection, oneLine } from "../../sources/node-files/node/index.ts";
+import { formatPaperSection, oneLine, type HoverPart } from "../../sources/file-text/index.ts";
 import { escapeMarkdown, fenceAround } from "../../views/wording/index.ts";
 
 // Text from files may contain links, HTML or commands. Show them as plain characters: they must have no

@@ -5,7 +5,7 @@ import {
   entryLogsOfNodeFolders,
   entryLogTest,
   logsOfNodeFolders,
-} from "../../sources/node-files/node/index.ts";
+} from "../../sources/node-files/disk/index.ts";
 import { mayHoldOneNode, type LabLog, type LogsBelow } from "../../sources/other-logs/index.ts";
 import {
   folderPathOnDisk,

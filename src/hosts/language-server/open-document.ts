@@ -1,5 +1,5 @@
 import type { GivenKind } from "../../sources/node-files/index.ts";
-import type { FileVersion } from "../../sources/node-files/node/index.ts";
+import type { FileVersion } from "../../sources/node-files/disk/index.ts";
 import { TextDebouncer, type FileTextOrMissing } from "./text-debouncer.ts";
 
 /** How the editor's text relates to the file on disk. */

@@ -1,10 +1,9 @@
-import type { Problem } from "../../sources/file-text/index.ts";
+import type { Problem, FileNotice } from "../../sources/file-text/index.ts";
 import type { FolderAnalysis, ProblemsByFile } from "../../sources/node-files/index.ts";
-import type { FileNotice } from "../../sources/node-files/node/index.ts";
-import type { ClosedLogTracker } from "./closed-logs.ts";
+import type { ClosedLogTracker } from "./other-logs/closed-logs.ts";
 import type { FileReader } from "./file-reader.ts";
 import { hasChangedBelowEdits } from "./open-document.ts";
-import { shownProblems } from "./shown-problems.ts";
+import { shownProblems } from "./other-logs/shown-problems.ts";
 
 export interface ProblemListener {
   /** Reports the problems of one file, and the notice about it. A deleted file has neither. */

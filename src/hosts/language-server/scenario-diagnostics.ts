@@ -6,8 +6,7 @@ import {
   type ScenarioParseResult,
   type ScenarioProblem,
 } from "../../sources/scenario/index.ts";
-import { maxProblemsPerFile } from "../../sources/file-text/index.ts";
-import { oneLine } from "../../sources/node-files/node/index.ts";
+import { maxProblemsPerFile, oneLine } from "../../sources/file-text/index.ts";
 import { TimeSlicer } from "../../platform/index.ts";
 
 /**

@@ -10,26 +10,24 @@ import {
   type Location,
   type SemanticTokensLegend,
 } from "vscode-languageserver";
-import type {
-  Fold,
-  Hover,
-  OutlineItem,
-  Problem,
-  SemanticToken,
-  SemanticTokenKind,
-  Severity,
-  TextLocation,
-  TextRange,
-} from "../../sources/file-text/index.ts";
-import { compareFolderCommand, type Caption } from "../../sources/node-files/index.ts";
-import { renderHoverMarkdown, renderHoverPlainText } from "./markdown.ts";
 import {
   fileNoticeText,
   formatProblemMessage,
   noticeCodes,
   oneLine,
+  type Fold,
+  type Hover,
+  type OutlineItem,
+  type Problem,
+  type SemanticToken,
+  type SemanticTokenKind,
+  type Severity,
+  type TextLocation,
+  type TextRange,
   type FileNotice,
-} from "../../sources/node-files/node/index.ts";
+} from "../../sources/file-text/index.ts";
+import { compareFolderCommand, type Caption } from "../../sources/node-files/index.ts";
+import { renderHoverMarkdown, renderHoverPlainText } from "./markdown.ts";
 
 // This file converts our results to the types of the Language Server Protocol.
 

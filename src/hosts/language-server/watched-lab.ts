@@ -7,11 +7,11 @@ import {
   type LabFolder,
   type ProblemsByFile,
 } from "../../sources/node-files/index.ts";
-import { labFilesIn, type FoundLinesFile } from "../../sources/node-files/node/index.ts";
+import { labFilesIn, type FoundLinesFile } from "../../sources/node-files/disk/index.ts";
 import type { LabLog, LogsBelow } from "../../sources/other-logs/index.ts";
 import { FolderWals } from "../../sources/live/written/index.ts";
 import { TimeSlicer, runInTimeSlices } from "../../platform/index.ts";
-import { ClosedLogTracker } from "./closed-logs.ts";
+import { ClosedLogTracker } from "./other-logs/closed-logs.ts";
 import { DebouncedWork } from "./debounced-work.ts";
 import { FileReader } from "./file-reader.ts";
 import { FileScanner } from "./file-scanner.ts";
@@ -23,7 +23,7 @@ import { Poller } from "./poller.ts";
 import { ProblemDebouncer } from "./problem-debouncer.ts";
 import { ProblemReporter, type ProblemListener } from "./problem-reporter.ts";
 import { QuietFiles } from "./quiet-files.ts";
-import { withShortTexts } from "./shown-problems.ts";
+import { withShortTexts } from "./other-logs/shown-problems.ts";
 
 /** Finds the `raft-lines.json` that describes the log lines of a folder; null if there is none. */
 export type LinesFileFinder = (path: string) => Promise<FoundLinesFile | null>;

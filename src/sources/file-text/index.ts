@@ -119,3 +119,25 @@ export { folderAtPrompt, resolvePath, withoutCommonFolder } from "./working-fold
 export { findUndecodedBytes, type UndecodedBytes } from "./undecoded-bytes.ts";
 export { recordIn } from "./entry-record.ts";
 export { isEmptyStore, mayHoldEntriesOfNode, mayHoldStoredEntries } from "./stored-content.ts";
+export { inputLimits } from "./input-limits.ts";
+export {
+  withoutOverlap,
+  spanOfMatch,
+  termKey,
+  withLabel,
+  iconStyleCount,
+  type EntryMark,
+  type HighlightSpan,
+  type LineHighlight,
+  type NodeNameIcon,
+  type EntrySign,
+} from "./line-highlight.ts";
+export { oneLine, formatProblemMessage, formatPaperSection } from "./message-text.ts";
+export {
+  isLimitExceededNotice,
+  fileNoticeText,
+  noticeCodes,
+  joinedNotices,
+  type FileNotice,
+  type OmittedFile,
+} from "./notice.ts";

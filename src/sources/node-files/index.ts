@@ -17,16 +17,8 @@ export {
 export { isBlankLastLine, isErrorOrWarning } from "./causes/cause.ts";
 export { restoredTextOf } from "./causes/restored-text.ts";
 export { entryMarks } from "./editor/entry-notes.ts";
-export type { EntryMark } from "./editor/line-highlight.ts";
 export { termColoursOfFolder } from "./editor/folder-colours.ts";
 export { highlightsIn } from "./editor/highlights.ts";
-export {
-  withoutOverlap,
-  type NodeNameIcon,
-  type HighlightSpan,
-  type LineHighlight,
-} from "./editor/line-highlight.ts";
-export { PrintedLineHighlighter } from "./editor/printed-line-highlighter.ts";
 export { winMarksOf, type WinMark } from "./editor/win-marks.ts";
 export {
   captionsOf,
@@ -64,7 +56,6 @@ export { verdictsOfFiles, type FileVerdict } from "./file-verdicts.ts";
 export { accountsOf, type FileAccount } from "./rules/line-account.ts";
 export { formatSkippedLines } from "./rules/skipped-lines-text.ts";
 export { quickFixesAt } from "./editor/quick-fix.ts";
-export { findRoleWords, hasRaftWords, hasTermsAndRoles } from "./editor/raft-words.ts";
 export {
   comparisonScopesOf,
   type ComparisonScope,

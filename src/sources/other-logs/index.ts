@@ -121,3 +121,9 @@ export {
 } from "./runs/node-statement.ts";
 export { createAliasLookup } from "./runs/possible-aliases.ts";
 export { otherNodesNamedIn } from "./runs/rename-nodes.ts";
+export { showsWin } from "./editor/event-spans.ts";
+export { numberOfNode } from "./editor/node-spans.ts";
+export { PrintedLineHighlighter } from "./editor/printed-line-highlighter.ts";
+export { findRoleWords, hasTermsAndRoles, hasRaftWords } from "./editor/raft-words.ts";
+export { spansAfterJson, findFramingText } from "./editor/terminal-lines.ts";
+export { splitConcatenatedLog } from "./runs/concatenated-logs.ts";

@@ -1,6 +1,6 @@
 import { connectToHost, setTermColours } from "../frame/view/index.ts";
 import { IdleTracker, isHeartbeatOnlyChange } from "./idle-tracker.ts";
-import { BeatView } from "./beats/view/beat-view.ts";
+import { BeatView } from "./lessons/view/beat-view.ts";
 import { DisplayClock } from "./display-clock.ts";
 import { FrameScheduler } from "./frame-scheduler.ts";
 import {

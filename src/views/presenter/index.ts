@@ -1,11 +1,10 @@
-export { explainRunAsMarkdown } from "./explain-run.ts";
 export { findingLines } from "./panel/finding-lines.ts";
 export { NodeOutputLines } from "./node-output/node-output-lines.ts";
 export { NodeOutputPump, type ShownOutput } from "./node-output/node-output-pump.ts";
 export { NodeOutputSession } from "./node-output/node-output-session.ts";
 export { areLinkEvents, formatLinkChanges, isSameNetworkChange } from "./panel/link-lines.ts";
-export { chaptersOf, type BeatPlayer } from "./panel/beat-player.ts";
-export { sceneMessages, sceneMessageText } from "./panel/scene-builder.ts";
+export { chaptersOf, type BeatPlayer } from "./panel/lessons/beat-player.ts";
+export { sceneMessages, sceneMessageText } from "./panel/lessons/scene-builder.ts";
 export { PanelPump } from "./panel/panel-pump.ts";
 export { PanelSession } from "./panel/panel-session.ts";
 export { sessionOptionsOf } from "./panel/session-options.ts";

@@ -4,7 +4,7 @@ export { asSentence, withFullStop } from "./full-stop.ts";
 export { logLengthText } from "./log-length-text.ts";
 export { joinWithAnd, namesOrCount } from "./join-with-and.ts";
 export { escapeMarkdown, fenceAround } from "./markdown.ts";
-export { unobservedStateNote } from "./unobserved-state-note.ts";
+export { unobservedStateNote } from "./programs/unobserved-state-note.ts";
 export type { CitedSentence, ForecastSentence } from "./cited-sentence.ts";
 export {
   causeHeading,
@@ -26,7 +26,7 @@ export {
   serviceFailureTexts,
   symptomTexts,
   testerComplaintText,
-} from "./format-diagnosis.ts";
+} from "./programs/format-diagnosis.ts";
 export { alignColumns } from "./align-columns.ts";
 export {
   counterexampleLines,
@@ -36,14 +36,14 @@ export {
   violationTitle,
   type FormattedCounterexample,
   type FormattedStep,
-} from "./format-counterexample.ts";
+} from "./programs/format-counterexample.ts";
 export {
   formatCauseLocation,
   locationLine,
   type FormattedLocation,
-} from "./format-cause-location.ts";
-export type { FormattedLogs } from "./format-logs.ts";
-export { rowStatusText } from "./row-status-text.ts";
+} from "./programs/format-cause-location.ts";
+export type { FormattedLogs } from "./programs/format-logs.ts";
+export { rowStatusText } from "./programs/row-status-text.ts";
 export { exportPrivacyNotice } from "./privacy-notice.ts";
 export { attemptText } from "./attempt-text.ts";
 export type { EventIcon } from "./event-icon.ts";

@@ -3,7 +3,7 @@ import { readdir } from "node:fs/promises";
 import { join } from "node:path";
 import { test } from "node:test";
 import { gzipSync } from "node:zlib";
-import { readArchiveLogs } from "../../../src/sources/node-files/node/archive-logs.ts";
+import { readArchiveLogs } from "../../../src/sources/other-logs/node/archive-logs.ts";
 import { longTest } from "../../support/long-test.ts";
 import { createTar, type TarEntry } from "../../support/create-tar.ts";
 import { folderWith, runCommandOnFiles, vaultLogOf } from "../../support/vault-logs.ts";

@@ -1,12 +1,10 @@
 import assert from "node:assert/strict";
 import { test, type TestContext } from "node:test";
 import { gzipSync } from "node:zlib";
-import {
-  detectExportFormat,
-  fileNoticeText,
-  findInFolder,
-  LineBudget,
-} from "../../../src/sources/node-files/node/index.ts";
+import { detectExportFormat } from "../../../src/sources/other-logs/node/exports/export-format.ts";
+import { fileNoticeText } from "../../../src/sources/file-text/notice.ts";
+import { findInFolder } from "../../../src/sources/node-files/disk/index.ts";
+import { LineBudget } from "../../../src/sources/other-logs/node/line-budget.ts";
 import { longTest } from "../../support/long-test.ts";
 import {
   folderWith,

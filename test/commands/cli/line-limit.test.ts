@@ -1,7 +1,8 @@
 import assert from "node:assert/strict";
 import { spawnSync } from "node:child_process";
 import { test } from "node:test";
-import { findInFolder, LineBudget } from "../../../src/sources/node-files/node/index.ts";
+import { findInFolder } from "../../../src/sources/node-files/disk/index.ts";
+import { LineBudget } from "../../../src/sources/other-logs/node/line-budget.ts";
 import { longTest } from "../../support/long-test.ts";
 import { createTar } from "../../support/create-tar.ts";
 import { folderWith, vaultLines, vaultLogOf } from "../../support/vault-logs.ts";

@@ -2,7 +2,7 @@ import { statSync } from "node:fs";
 import { join } from "node:path";
 import { listFoldersRecursively } from "../../../src/hosts/cli/folders.ts";
 import { leadersSubcommand } from "../../../src/features/program-logs/cli/leaders.ts";
-import { findInFolders, readNamedFiles } from "../../../src/sources/node-files/node/index.ts";
+import { findInFolders, readNamedFiles } from "../../../src/sources/node-files/disk/index.ts";
 import {
   analyseLeaders,
   clustersIn,

@@ -10,7 +10,7 @@ import {
   type LabCheck,
   type LabCheckResult,
 } from "../lab-check/index.ts";
-import { oneLine } from "../../../sources/node-files/node/index.ts";
+import { oneLine } from "../../../sources/file-text/index.ts";
 import { alignColumns, counterexampleLines, locationLine } from "../../../views/wording/index.ts";
 import {
   bugFact,

@@ -1,7 +1,7 @@
 import { resolve } from "node:path";
 import { counted } from "../../../cluster/index.ts";
 import { unreachable } from "../../../raft/index.ts";
-import { oneLine } from "../../../sources/node-files/node/index.ts";
+import { oneLine } from "../../../sources/file-text/index.ts";
 import {
   hasFailureOrBrokenRule,
   seedText,

@@ -1,7 +1,7 @@
 import { access } from "node:fs/promises";
 import { resolve } from "node:path";
 import { errorName } from "../../../cluster/index.ts";
-import { oneLine } from "../../../sources/node-files/node/index.ts";
+import { oneLine } from "../../../sources/file-text/index.ts";
 import { unreachable } from "../../../raft/index.ts";
 import {
   BuildCache,

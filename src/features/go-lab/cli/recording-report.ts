@@ -1,7 +1,6 @@
 import { exportedFinding, type Cause, type Diagnosis } from "../../../rules/index.ts";
-import { oneLine } from "../../../sources/node-files/node/index.ts";
+import { oneLine, toTerminalSafeJson } from "../../../sources/file-text/index.ts";
 import type { RecordedTests, SearchCount } from "../index.ts";
-import { toTerminalSafeJson } from "../../../sources/file-text/index.ts";
 import {
   causeHeading,
   complaintBelowHeadline,

@@ -1,4 +1,4 @@
-import { oneLine } from "../../../sources/node-files/node/index.ts";
+import { oneLine } from "../../../sources/file-text/index.ts";
 import {
   hasFailureOrBrokenRule,
   seedText,

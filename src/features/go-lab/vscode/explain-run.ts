@@ -1,6 +1,6 @@
 import { env, window, workspace } from "vscode";
 import { runName } from "../../../commands/index.ts";
-import { explainRunAsMarkdown } from "../../../views/presenter/index.ts";
+import { explainRunAsMarkdown } from "./run-explanation.ts";
 import type { RunExplained } from "../../../hosts/vscode/ui/api.ts";
 import {
   notifyWithButtons,

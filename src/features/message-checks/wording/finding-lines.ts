@@ -5,7 +5,7 @@ import {
   type SourceLocation,
 } from "../../../rules/index.ts";
 import { groupRepeatedFindings } from "../observed/index.ts";
-import { oneLine } from "../../../sources/node-files/node/index.ts";
+import { oneLine } from "../../../sources/file-text/index.ts";
 import {
   causeTexts,
   formatSourceLocation,

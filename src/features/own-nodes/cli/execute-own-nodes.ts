@@ -1,7 +1,7 @@
 import type { Millis, NodeId, Term } from "../../../raft/index.ts";
 import type { Finding } from "../../../rules/index.ts";
 import { Run, type Bookmark } from "../../../run/index.ts";
-import { oneLine } from "../../../sources/node-files/node/index.ts";
+import { oneLine } from "../../../sources/file-text/index.ts";
 import {
   openOwnNodes,
   runSeries,

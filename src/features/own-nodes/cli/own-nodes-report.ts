@@ -1,8 +1,7 @@
 import { counted } from "../../../cluster/index.ts";
 import type { OwnNodesSummary } from "../../../rules/index.ts";
-import { oneLine } from "../../../sources/node-files/node/index.ts";
+import { oneLine, toTerminalSafeJson } from "../../../sources/file-text/index.ts";
 import { commandLinesOf, setupName } from "../index.ts";
-import { toTerminalSafeJson } from "../../../sources/file-text/index.ts";
 import { formatUndecided, type CheckAccount } from "../../../hosts/cli/check/exit-code.ts";
 import type { FinishedOwnNodesRun } from "./execute-own-nodes.ts";
 import {

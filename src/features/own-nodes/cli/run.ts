@@ -1,6 +1,6 @@
 import { join } from "node:path";
 import { counted } from "../../../cluster/index.ts";
-import { oneLine } from "../../../sources/node-files/node/index.ts";
+import { oneLine, escapeJsonForTerminal } from "../../../sources/file-text/index.ts";
 import {
   commandLinesOf,
   findRaftosPythons,
@@ -16,7 +16,6 @@ import {
   type SetupFlags,
 } from "../index.ts";
 import { embeddedRunName } from "../../../sources/saved/index.ts";
-import { escapeJsonForTerminal } from "../../../sources/file-text/index.ts";
 import { exitCodeOf } from "../../../hosts/cli/check/exit-code.ts";
 import { errorExitCode, UsageError } from "../../../hosts/cli/failure.ts";
 import { subcommand } from "../../../hosts/cli/subcommand.ts";

@@ -1,10 +1,9 @@
-import { oneLine } from "../../../sources/node-files/node/index.ts";
+import { oneLine, sanitizeForDisplay } from "../../../sources/file-text/index.ts";
 import {
   formatLogLocation,
   type LeaderGuessDetails,
   type LeaderHistory,
 } from "../../../sources/other-logs/index.ts";
-import { sanitizeForDisplay } from "../../../sources/file-text/index.ts";
 import { alignColumns } from "../../../views/wording/index.ts";
 
 const maxQuoteLength = 160;

@@ -17,8 +17,7 @@ import {
   type LeadershipEnding,
   type ReplacedLeaderOutcome,
 } from "../../../sources/other-logs/index.ts";
-import { oneLine } from "../../../sources/node-files/node/index.ts";
-import { formatLimitedList } from "../../../sources/file-text/index.ts";
+import { oneLine, formatLimitedList } from "../../../sources/file-text/index.ts";
 import { alignColumns } from "../../../views/wording/index.ts";
 
 type Remarks = Pick<

@@ -1,5 +1,5 @@
 import { counted } from "../../../cluster/index.ts";
-import { oneLine } from "../../../sources/node-files/node/index.ts";
+import { oneLine, formatLimitedList } from "../../../sources/file-text/index.ts";
 import {
   byImportance,
   countGaps,
@@ -7,7 +7,6 @@ import {
   formatLeadershipCount,
   type LeaderAnalysis,
 } from "../../../sources/other-logs/index.ts";
-import { formatLimitedList } from "../../../sources/file-text/index.ts";
 import { formatGuessedLeaders } from "./guessed-run-text.ts";
 import { leaderHistoryText } from "./leader-history-text.ts";
 

@@ -16,17 +16,20 @@ import {
   findInFolders,
   inputDoubtsIn,
   isHarmlessNotice,
-  isLimitExceededNotice,
-  LineBudget,
-  oneLine,
   readNamedFiles,
   standardInput,
   withInputDoubts,
-  type FileNotice,
   type FoundFiles,
   type SkippedFile,
-} from "../../../sources/node-files/node/index.ts";
-import { formatLimitedList, isArchive } from "../../../sources/file-text/index.ts";
+} from "../../../sources/node-files/disk/index.ts";
+import {
+  isLimitExceededNotice,
+  oneLine,
+  formatLimitedList,
+  isArchive,
+  type FileNotice,
+} from "../../../sources/file-text/index.ts";
+import { LineBudget } from "../../../sources/other-logs/node/index.ts";
 import { readErrorFindings } from "../../../hosts/cli/check/check-folder.ts";
 import { listFoldersRecursively } from "../../../hosts/cli/folders.ts";
 import { formatLeaderTables, type LogGroupAnalyses } from "./leader-tables.ts";

@@ -3,7 +3,7 @@ import { basename, dirname, join, relative, resolve, sep } from "node:path";
 import { errorName } from "../../../cluster/index.ts";
 import { Run } from "../../../run/index.ts";
 import { logsSource, logsToPlay, maxBytesToPlay } from "../index.ts";
-import { fileNoticeText } from "../../../sources/node-files/node/index.ts";
+import { fileNoticeText } from "../../../sources/file-text/index.ts";
 import type { LabLog, LineForm } from "../../../sources/other-logs/index.ts";
 import { fail, formatReadError, warnAboutFile } from "../../../hosts/cli/failure.ts";
 import type { Terminal } from "../../../hosts/cli/terminal.ts";

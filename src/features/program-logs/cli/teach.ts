@@ -16,10 +16,10 @@ import {
   findProjectLinesFile,
   isWithin,
   linesFileName,
-  oneLine,
   readLinesFile,
   type FoundLinesFile,
-} from "../../../sources/node-files/node/index.ts";
+} from "../../../sources/node-files/disk/index.ts";
+import { oneLine } from "../../../sources/file-text/index.ts";
 import {
   runInTimeSlices,
   encodingOf,

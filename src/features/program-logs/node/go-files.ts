@@ -1,7 +1,7 @@
 import { join } from "node:path";
 import { listFolder } from "../../../platform/node/index.ts";
 import { parseGoPrintCalls, type GoPrintCall } from "./go-prints.ts";
-import { readLabFile } from "../../../sources/node-files/node/index.ts";
+import { readLabFile } from "../../../sources/node-files/disk/index.ts";
 import { TimeSlicer } from "../../../platform/index.ts";
 
 /** A Go call that prints a line, and the file that contains the call. */

@@ -6,10 +6,12 @@ import { isNamedAsLog } from "../../../sources/file-text/index.ts";
 import {
   findInFolder,
   readNamedFiles,
-  minStatementsPerLog,
   type FoundFiles,
+} from "../../../sources/node-files/disk/index.ts";
+import {
+  minStatementsPerLog,
   type ShouldContinueReading,
-} from "../../../sources/node-files/node/index.ts";
+} from "../../../sources/other-logs/node/index.ts";
 import { TimeSlicer } from "../../../platform/index.ts";
 
 export type LogsToPlay =

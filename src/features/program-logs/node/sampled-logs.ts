@@ -11,13 +11,15 @@ import {
 } from "../../../sources/file-text/index.ts";
 import {
   mayHoldLogs,
-  readFileStart,
-  isLabFileName,
-  mayBeOtherProgramLog,
   readFileChunks,
   withFile,
   LogDecoder,
-} from "../../../sources/node-files/node/index.ts";
+} from "../../../sources/other-logs/node/index.ts";
+import {
+  readFileStart,
+  isLabFileName,
+  mayBeOtherProgramLog,
+} from "../../../sources/node-files/disk/index.ts";
 import { TimeSlicer, textOfBytes } from "../../../platform/index.ts";
 
 const maxFolders = 300;

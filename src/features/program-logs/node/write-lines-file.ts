@@ -1,6 +1,6 @@
 import { parseSettings } from "../../../sources/settings/index.ts";
 import type { SuggestedLineForm } from "./suggest-lines.ts";
-import { oneLine } from "../../../sources/node-files/node/index.ts";
+import { oneLine } from "../../../sources/file-text/index.ts";
 
 /** The text of a new `raft-lines.json`. A comment above each line shows an example and its meaning. */
 export function newLinesFile(suggested: readonly SuggestedLineForm[]): string {

@@ -2,10 +2,15 @@ import { FileType, Range, Uri, ViewColumn, window, workspace, type TextDocument 
 import { textOfBytes } from "../../../platform/index.ts";
 import { firstMomentToShow } from "../../../run/history/index.ts";
 import { Run } from "../../../run/index.ts";
-import { formatDetectionBytes, isArchive, isNamedAsLog } from "../../../sources/file-text/index.ts";
+import {
+  formatDetectionBytes,
+  isArchive,
+  isNamedAsLog,
+  fileNoticeText,
+} from "../../../sources/file-text/index.ts";
 import { logsSource, logsToPlay, maxBytesToPlay } from "../index.ts";
 import { looksLikeRaftLog, type LabLog, type LineForm } from "../../../sources/other-logs/index.ts";
-import { detectExportFormat, fileNoticeText } from "../../../sources/node-files/node/index.ts";
+import { detectExportFormat } from "../../../sources/other-logs/node/index.ts";
 import type { LogsPlayed } from "../../../hosts/vscode/ui/api.ts";
 import { uriArgument } from "../../../hosts/vscode/ui/arguments.ts";
 import { notify, refuse, type Refused } from "../../../hosts/vscode/ui/notifications.ts";

@@ -13,7 +13,7 @@ import {
 } from "../index.ts";
 import type { LineForm } from "../../../sources/other-logs/index.ts";
 import { mayBeLog } from "../../../sources/file-text/index.ts";
-import { linesFileName, type FoundLinesFile } from "../../../sources/node-files/node/index.ts";
+import { linesFileName, type FoundLinesFile } from "../../../sources/node-files/disk/index.ts";
 import { runInTimeSlices } from "../../../platform/index.ts";
 import type { FormTaught } from "../../../hosts/vscode/ui/api.ts";
 import { uriArgument } from "../../../hosts/vscode/ui/arguments.ts";

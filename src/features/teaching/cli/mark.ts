@@ -1,6 +1,6 @@
 import { stat } from "node:fs/promises";
 import { basename, dirname, resolve } from "node:path";
-import { oneLine } from "../../../sources/node-files/node/index.ts";
+import { oneLine } from "../../../sources/file-text/index.ts";
 import {
   answersCsvText,
   classroom50Text,

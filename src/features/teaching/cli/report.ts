@@ -1,5 +1,5 @@
 import { join, resolve } from "node:path";
-import { oneLine } from "../../../sources/node-files/node/index.ts";
+import { oneLine } from "../../../sources/file-text/index.ts";
 import { unreachable } from "../../../raft/index.ts";
 import { reportScorer } from "../checklist/node/index.ts";
 import { reportExtensions, writeReport, type ReportOutcome } from "../report/node/index.ts";

@@ -2,7 +2,7 @@ import { storyFolderName } from "../../../cluster/index.ts";
 import { runFoldersName } from "../../../platform/node/index.ts";
 import { fileKindOfName, isNamedAsLog } from "../../../sources/file-text/index.ts";
 import { isMembersFile } from "../../../sources/node-files/index.ts";
-import { linesFileName } from "../../../sources/node-files/node/index.ts";
+import { linesFileName } from "../../../sources/node-files/disk/index.ts";
 import { isAnswersFile } from "../answers/index.ts";
 import { isDocument, isReportBackup } from "./file-types.ts";
 import { isTaskFile } from "./is-task-file.ts";

@@ -7,8 +7,7 @@ import {
   type FolderView,
   type LabFolder,
 } from "../../../sources/node-files/index.ts";
-import type { Problem } from "../../../sources/file-text/index.ts";
-import { formatProblemMessage } from "../../../sources/node-files/node/index.ts";
+import { formatProblemMessage, type Problem } from "../../../sources/file-text/index.ts";
 import type { FormatContext } from "../../../views/wording/sentences/index.ts";
 import { logsCaption } from "./captions.ts";
 import {

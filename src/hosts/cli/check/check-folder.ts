@@ -8,20 +8,24 @@ import {
   type LabFolder,
 } from "../../../sources/node-files/index.ts";
 import type { LeaderAnalysis } from "../../../sources/other-logs/index.ts";
-import { mayNameNode, type Problem, type Severity } from "../../../sources/file-text/index.ts";
 import {
+  mayNameNode,
   fileNoticeText,
-  findInFolder,
   formatProblemMessage,
+  noticeCodes,
+  oneLine,
+  type Problem,
+  type Severity,
+  type FileNotice,
+} from "../../../sources/file-text/index.ts";
+import {
+  findInFolder,
   isHarmlessNotice,
   linesFileName,
   linesProblemCode,
-  noticeCodes,
-  oneLine,
-  type FileNotice,
   type FoundFiles,
   type SkippedFile,
-} from "../../../sources/node-files/node/index.ts";
+} from "../../../sources/node-files/disk/index.ts";
 import type { FolderComparison } from "./comparison-summary.ts";
 import type { LogReadSummary } from "./read-summary.ts";
 

@@ -5,8 +5,7 @@ import {
   summarizeLeaders,
   type LeaderAnalysis,
 } from "../../../sources/other-logs/index.ts";
-import { toTerminalSafeJson, type Severity } from "../../../sources/file-text/index.ts";
-import { oneLine } from "../../../sources/node-files/node/index.ts";
+import { toTerminalSafeJson, oneLine, type Severity } from "../../../sources/file-text/index.ts";
 import type { PrintedFinding } from "./check-folder.ts";
 import { formatUndecided, type CheckAccount } from "./exit-code.ts";
 import { foldFindings } from "./fold-findings.ts";

@@ -7,18 +7,16 @@ import {
   findInFolders,
   findUnreadLogs,
   folderWithFiles,
-  isLimitExceededNotice,
-  LineBudget,
-  oneLine,
   readNamedFiles,
   standardInput,
   type CheckedPaths,
   type FoundFiles,
   type SkippedFile,
   type UnreadLogs,
-} from "../../../sources/node-files/node/index.ts";
-import type { LeaderAnalysis } from "../../../sources/other-logs/index.ts";
+} from "../../../sources/node-files/disk/index.ts";
 import {
+  isLimitExceededNotice,
+  oneLine,
   entryFormAdvice,
   exampleFileNames,
   fileKindOfName,
@@ -26,6 +24,8 @@ import {
   possibleRuns,
   runNamesIn,
 } from "../../../sources/file-text/index.ts";
+import { LineBudget } from "../../../sources/other-logs/node/index.ts";
+import type { LeaderAnalysis } from "../../../sources/other-logs/index.ts";
 import {
   fail,
   formatReadError,

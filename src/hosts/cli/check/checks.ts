@@ -2,7 +2,8 @@ import { errorName } from "../../../cluster/index.ts";
 import type { RuleVerdict } from "../../../rules/checks/index.ts";
 import { book, type BookRuleId } from "../../../rules/index.ts";
 import { LabFolder, verdictsOfFiles, type FileVerdict } from "../../../sources/node-files/index.ts";
-import { findInFolder, oneLine } from "../../../sources/node-files/node/index.ts";
+import { findInFolder } from "../../../sources/node-files/disk/index.ts";
+import { oneLine } from "../../../sources/file-text/index.ts";
 import {
   listClusterHistoryFiles,
   mayHoldRunAt,

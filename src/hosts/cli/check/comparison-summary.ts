@@ -8,14 +8,11 @@ import {
 } from "../../../sources/node-files/index.ts";
 import {
   oneLine,
-  type UncomparedFile,
-  type UnreadLogs,
-} from "../../../sources/node-files/node/index.ts";
-import {
   entryFormAdvice,
   formatLimitedList,
   sanitizeForDisplay,
 } from "../../../sources/file-text/index.ts";
+import type { UncomparedFile, UnreadLogs } from "../../../sources/node-files/disk/index.ts";
 
 /** What was compared among the logs of entries in one folder. */
 export interface FolderComparison {

@@ -11,8 +11,9 @@ import {
   entryFormAdvice,
   formatLimitedList,
   sanitizeForDisplay,
+  oneLine,
 } from "../../../sources/file-text/index.ts";
-import { oneLine, type SkippedFile } from "../../../sources/node-files/node/index.ts";
+import type { SkippedFile } from "../../../sources/node-files/disk/index.ts";
 
 /** What was read of printed logs, and those in which too little is understood. */
 export interface LogReadSummary {

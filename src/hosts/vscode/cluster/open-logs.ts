@@ -6,7 +6,7 @@ import {
   type RunningCluster,
 } from "../../../commands/index.ts";
 import type { LogIndex } from "../../../raft/index.ts";
-import { labFilesIn } from "../../../sources/node-files/node/index.ts";
+import { labFilesIn } from "../../../sources/node-files/disk/index.ts";
 import { logFileBeginsAfter, storedNodes } from "../../../sources/live/index.ts";
 import { fileKindOfName } from "../../../sources/file-text/index.ts";
 import type { NodeView } from "../../../trace/index.ts";

@@ -6,14 +6,13 @@ import {
 } from "vscode";
 import { termColourId } from "../../../commands/index.ts";
 import { unreachable } from "../../../raft/index.ts";
-import {
-  entryMarks,
-  type EntryMark,
-  type HighlightSpan,
-  type LineHighlight,
-  type NodeNameIcon,
-  type WinMark,
-} from "../../../sources/node-files/index.ts";
+import { entryMarks, type WinMark } from "../../../sources/node-files/index.ts";
+import type {
+  EntryMark,
+  HighlightSpan,
+  LineHighlight,
+  NodeNameIcon,
+} from "../../../sources/file-text/index.ts";
 import { termColourCount, type TermColours } from "../../../trace/index.ts";
 
 /** Each state of an entry has its own sign and its own outline, so none depends on colour. */

@@ -1,5 +1,6 @@
 import type { TextDocumentContentChangeEvent } from "vscode";
-import type { Highlights, LineHighlight } from "../../../sources/node-files/index.ts";
+import type { Highlights } from "../../../sources/node-files/index.ts";
+import type { LineHighlight } from "../../../sources/file-text/index.ts";
 
 /** The changes that have led to one version of a document. */
 export interface DocumentChange {

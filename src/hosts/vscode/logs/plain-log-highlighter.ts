@@ -4,9 +4,8 @@ import {
   findRoleWords,
   hasTermsAndRoles,
   PrintedLineHighlighter,
-  withoutOverlap,
-  type HighlightSpan,
-} from "../../../sources/node-files/index.ts";
+} from "../../../sources/other-logs/index.ts";
+import { withoutOverlap, type HighlightSpan } from "../../../sources/file-text/index.ts";
 import { termColoursOf } from "../../../trace/index.ts";
 import { electionLinesOf, startOfDocument } from "../ui/document-start.ts";
 import { Throttle } from "../ui/throttle.ts";

@@ -2,10 +2,10 @@ import { Uri, workspace } from "vscode";
 import {
   looksLikeRaftLog,
   unsupportedProgramOfLog,
+  hasRaftWords,
   type LineForm,
 } from "../../../sources/other-logs/index.ts";
-import { findLinesFile, type FoundLinesFile } from "../../../sources/node-files/node/index.ts";
-import { hasRaftWords } from "../../../sources/node-files/index.ts";
+import { findLinesFile, type FoundLinesFile } from "../../../sources/node-files/disk/index.ts";
 import { notify } from "../ui/notifications.ts";
 
 /**

@@ -1,6 +1,6 @@
 import { Uri } from "vscode";
 import { runsRaftos } from "../../../commands/index.ts";
-import { labFilesIn } from "../../../sources/node-files/node/index.ts";
+import { labFilesIn } from "../../../sources/node-files/disk/index.ts";
 import { fileKindOfName, nodeOfFileName } from "../../../sources/file-text/index.ts";
 import { lastRunFolder } from "./last-run.ts";
 import type { WindowContext } from "./window-context.ts";

@@ -5,6 +5,7 @@ import {
   readStatement,
   statementsIn,
   unsupportedProgramOfLog,
+  splitConcatenatedLog,
   type LabLog,
   type LineForm,
   type Statement,
@@ -36,7 +37,6 @@ import {
 } from "./json-object-file.ts";
 import type { LineUse, TextPart } from "./line-use.ts";
 import type { PartOrigin, TextOrigin } from "./part-origin.ts";
-import { splitConcatenatedLog } from "./concatenated-logs.ts";
 
 /** A file of a folder after it was read. A document never changes: an edit makes a new one. */
 export type Document =

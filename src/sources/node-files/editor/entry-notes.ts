@@ -2,7 +2,7 @@ import type { LogDocument } from "../documents/documents.ts";
 import { entryOf } from "../documents/log-shape.ts";
 import type { FolderAnalysis } from "../rules/folder-analysis.ts";
 import { isDisputed, storedEntryStatusOf } from "../rules/entry-status.ts";
-import type { EntryMark } from "./line-highlight.ts";
+import type { EntryMark } from "../../file-text/index.ts";
 
 /**
  * The sign before an entry. It is `open` if the files do not show that the entry is committed, and `plain` if no file

@@ -1,11 +1,15 @@
-import type { FileKind } from "../../file-text/index.ts";
+import {
+  termKey,
+  withLabel,
+  type FileKind,
+  type HighlightSpan,
+  type LineHighlight,
+} from "../../file-text/index.ts";
 import type { LogDocument } from "../documents/documents.ts";
 import { parseJsonObjectFile, parseStorageContent } from "../documents/json-object-file.ts";
 import type { FolderAnalysis } from "../rules/folder-analysis.ts";
 import { StoredEntryHighlighter } from "./stored-entry-highlighter.ts";
-import { termKey, withLabel, type HighlightSpan, type LineHighlight } from "./line-highlight.ts";
-import { PrintedLineHighlighter } from "./printed-line-highlighter.ts";
-import { spansAfterJson } from "./terminal-lines.ts";
+import { PrintedLineHighlighter, spansAfterJson } from "../../other-logs/index.ts";
 
 /** Consecutive lines of a document, as the editor has them. They may be older or newer than the checked file. */
 export interface EditorLines {

@@ -15,8 +15,7 @@ import {
 } from "../documents/documents.ts";
 import type { TextPart } from "../documents/line-use.ts";
 import { cutIntoParts } from "../pastes/text-parts.ts";
-import { numberOfNode } from "./node-spans.ts";
-import { findFramingText } from "./terminal-lines.ts";
+import { numberOfNode, findFramingText } from "../../other-logs/index.ts";
 
 /** The `LEADER` lines that a script of the lab has printed below one prompt, heading or title. */
 interface LeaderLines {

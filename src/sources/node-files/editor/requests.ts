@@ -1,6 +1,6 @@
 import type { TermColours } from "../../../trace/index.ts";
 import type { LogReadStatistics } from "../../other-logs/index.ts";
-import type { LineHighlight } from "./line-highlight.ts";
+import type { LineHighlight } from "../../file-text/index.ts";
 import type { LogFooter } from "./log-captions.ts";
 import type { WinMark } from "./win-marks.ts";
 

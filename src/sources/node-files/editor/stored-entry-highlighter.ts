@@ -2,8 +2,15 @@ import { getOrInsert } from "../../../platform/index.ts";
 import {
   firstColumn,
   rangeInLine,
+  spanOfMatch,
+  termKey,
+  withLabel,
+  withoutOverlap,
   type ColumnSpan,
   type TextRange,
+  type EntrySign,
+  type HighlightSpan,
+  type LineHighlight,
 } from "../../file-text/index.ts";
 import { textOfLine, type LogDocument } from "../documents/documents.ts";
 import {
@@ -17,17 +24,8 @@ import { lineInFile, rangeInFile } from "../documents/part-origin.ts";
 import type { FolderAnalysis } from "../rules/folder-analysis.ts";
 import { findDifferingParts } from "./differing-parts.ts";
 import { entryMarkOf, entryNoteOf, unprovedMarkOf } from "./entry-notes.ts";
-import {
-  spanOfMatch,
-  termKey,
-  withLabel,
-  withoutOverlap,
-  type EntrySign,
-  type HighlightSpan,
-  type LineHighlight,
-} from "./line-highlight.ts";
 import { findCheckedLine, logsInFile, type CheckedLine, type CheckedLog } from "./logs-in-file.ts";
-import { spansAfterJson } from "./terminal-lines.ts";
+import { spansAfterJson } from "../../other-logs/index.ts";
 
 /** How an entry looks on one line. The earlier one of two spans wins. */
 interface EntryLook extends Pick<EntrySign, "mark" | "term" | "note" | "isLeftover"> {

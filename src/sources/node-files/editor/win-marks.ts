@@ -1,8 +1,7 @@
 import { getOrInsert } from "../../../platform/index.ts";
-import { termNamedIn, type LabLog } from "../../other-logs/index.ts";
+import { termNamedIn, showsWin, type LabLog } from "../../other-logs/index.ts";
 import type { Document, NodeOutputDocument } from "../documents/documents.ts";
 import type { FolderAnalysis } from "../rules/folder-analysis.ts";
-import { showsWin } from "./event-spans.ts";
 import { leaderLinesOf } from "./leader-captions.ts";
 
 /** A mark in the scroll bar, at a line that shows a new leader. */

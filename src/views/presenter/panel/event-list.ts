@@ -13,7 +13,7 @@ import {
   type FormatContext,
 } from "../../wording/sentences/index.ts";
 import { areLinkEvents, formatLinkChanges, isSameNetworkChange } from "./link-lines.ts";
-import type { ListedEvents } from "./print-feed.ts";
+import type { ListedEvents } from "./programs/print-feed.ts";
 
 /** How many lines the list has before the shown moment, and after it if that moment is in the past. */
 const linesBefore = 60;

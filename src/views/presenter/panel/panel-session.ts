@@ -36,7 +36,7 @@ import {
 } from "../../../raft/index.ts";
 import { cutLinksAmong } from "../../../trace/index.ts";
 import { ReadingAidsFeed } from "./reading-aids-feed.ts";
-import { BeatPlayer } from "./beat-player.ts";
+import { BeatPlayer } from "./lessons/beat-player.ts";
 import { Bookmarks } from "./bookmarks.ts";
 import type { Beat, Bookmark } from "../../../run/index.ts";
 import {
@@ -57,7 +57,7 @@ import { hasNodeChanged, nodePicture } from "./node-picture.ts";
 import { nodeText } from "./node-text.ts";
 import { planText } from "./plan-rows.ts";
 import { Playhead } from "./playhead.ts";
-import { PrintFeed } from "./print-feed.ts";
+import { PrintFeed } from "./programs/print-feed.ts";
 import { isRestart } from "./restart-detail.ts";
 import { RunList, type OpenRun } from "./run-list.ts";
 import { ChangeTracker } from "./change-tracker.ts";

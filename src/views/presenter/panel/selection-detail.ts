@@ -28,7 +28,7 @@ import {
 } from "../../wording/sentences/index.ts";
 import { stepTexts } from "../../wording/narrator/index.ts";
 import { flightPicture } from "./flight-feed.ts";
-import { programDetail, type ProgramOptions } from "./program-detail.ts";
+import { programDetail, type ProgramOptions } from "./programs/program-detail.ts";
 import { comparedEntries } from "./compared-entries.ts";
 import { nodeCauses } from "./node-causes.ts";
 import { restartDetail } from "./restart-detail.ts";

@@ -6,10 +6,7 @@ import {
   renderHoverMarkdown,
   renderHoverPlainText,
 } from "../../../../src/hosts/language-server/markdown.ts";
-import {
-  formatProblemMessage,
-  oneLine,
-} from "../../../../src/sources/node-files/node/message-text.ts";
+import { formatProblemMessage, oneLine } from "../../../../src/sources/file-text/message-text.ts";
 import { codePoint } from "../../../support/code-point.ts";
 
 /** Texts that have a special meaning in Markdown, in HTML or in VS Code's own notation. */

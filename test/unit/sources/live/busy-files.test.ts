@@ -3,7 +3,7 @@ import { readdir, readFile, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { test, type TestContext } from "node:test";
 import { findFolderLease, removeLeftovers } from "../../../../src/platform/node/index.ts";
-import { readLabFile } from "../../../../src/sources/node-files/node/index.ts";
+import { readLabFile } from "../../../../src/sources/node-files/disk/index.ts";
 import { AppendOnlyFile } from "../../../../src/sources/live/append-only-file.ts";
 import { lockFolder } from "../../../../src/sources/live/folder-lock/folder-lock.ts";
 import { thisMachine } from "../../../../src/sources/live/folder-lock/machine.ts";

@@ -5,7 +5,7 @@ import { test } from "node:test";
 import {
   findInFolder,
   listOtherProgramLogs,
-} from "../../../../src/sources/node-files/node/index.ts";
+} from "../../../../src/sources/node-files/disk/index.ts";
 import { archiveCluster } from "../../../../src/sources/live/archive-cluster.ts";
 import { originalName, conflictCopiesAmong } from "../../../../src/sources/file-text/index.ts";
 import { checkLabProgress } from "../../../features/teaching/support/check-lab-progress.ts";

@@ -1,4 +1,4 @@
-import { readLineForms } from "../../../../src/sources/node-files/node/lines-file.ts";
+import { readLineForms } from "../../../../src/sources/node-files/disk/lines-file.ts";
 import {
   statementsIn,
   readStatement,

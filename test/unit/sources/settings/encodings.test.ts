@@ -4,7 +4,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { test } from "node:test";
 import { inspect } from "node:util";
-import { findLinesFile } from "../../../../src/sources/node-files/node/index.ts";
+import { findLinesFile } from "../../../../src/sources/node-files/disk/index.ts";
 import { loadSetup } from "../../../../src/features/own-nodes/setup/index.ts";
 import { findCorrections } from "../../../../src/features/message-checks/translation/index.ts";
 import { readAnswersFile } from "../../../../src/features/teaching/answers/node/read-answers-file.ts";

@@ -12,7 +12,7 @@ import {
   labFilesIn,
   readLabFile,
   timeResolutionMillis,
-} from "../../../../sources/node-files/node/index.ts";
+} from "../../../../sources/node-files/disk/index.ts";
 
 /** Under a steady stream of entries the files never rest. Then the last reading counts. */
 const maxRounds = 10;

@@ -1,5 +1,5 @@
 import { stat } from "node:fs/promises";
-import { timeResolutionMillis } from "../../../../sources/node-files/node/index.ts";
+import { timeResolutionMillis } from "../../../../sources/node-files/disk/index.ts";
 
 /** Keeps what was made from some files, until one of them changes. */
 export class FileCache<Value> {

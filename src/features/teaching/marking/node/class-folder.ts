@@ -2,7 +2,7 @@ import { join, resolve } from "node:path";
 import { textOfBytes } from "../../../../platform/index.ts";
 import { readRegular, listFolder } from "../../../../platform/node/index.ts";
 import { nodeOfFileName, isIgnoredName } from "../../../../sources/file-text/index.ts";
-import { linesFileName, readFileStart } from "../../../../sources/node-files/node/index.ts";
+import { linesFileName, readFileStart } from "../../../../sources/node-files/disk/index.ts";
 import { answerLimits, holdsAnswers, isAnswersFile } from "../../answers/index.ts";
 import { isJsonName, isReportBackup } from "../file-types.ts";
 import { isTaskFile } from "../is-task-file.ts";

@@ -3,7 +3,7 @@ import { basename, dirname, resolve } from "node:path";
 import type { ThreadSpec } from "../../../../platform/node/index.ts";
 import { invariant } from "../../../../raft/index.ts";
 import type { LineForm } from "../../../../sources/other-logs/index.ts";
-import { findLinesFile, findProjectLinesFile } from "../../../../sources/node-files/node/index.ts";
+import { findLinesFile, findProjectLinesFile } from "../../../../sources/node-files/disk/index.ts";
 import { isCustomPuzzle } from "../../answers/index.ts";
 import { isZip } from "../file-types.ts";
 import { commonRunNotes, findDuplicateRuns, type RunFingerprint } from "../duplicate-runs.ts";

@@ -7,7 +7,7 @@ import {
   renameToBackup,
   temporaryPathBeside,
 } from "../../../../platform/node/index.ts";
-import { isWithin } from "../../../../sources/node-files/node/index.ts";
+import { isWithin } from "../../../../sources/node-files/disk/index.ts";
 
 export type WriteResultsOutcome =
   /** `backup` is the new name of what had this name before; null if there was nothing, or the same text. */

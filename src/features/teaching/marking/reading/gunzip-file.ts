@@ -1,8 +1,5 @@
-import {
-  fileNoticeText,
-  gunzipped,
-  readErrorNotice,
-} from "../../../../sources/node-files/node/index.ts";
+import { fileNoticeText } from "../../../../sources/file-text/index.ts";
+import { gunzipped, readErrorNotice } from "../../../../sources/other-logs/node/index.ts";
 import {
   submissionLimits,
   UnreadableSubmission,

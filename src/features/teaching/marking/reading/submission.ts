@@ -20,9 +20,9 @@ import {
 import {
   isLabFileName,
   linesFileName,
-  mayHoldLogs,
   readLineForms,
-} from "../../../../sources/node-files/node/index.ts";
+} from "../../../../sources/node-files/disk/index.ts";
+import { mayHoldLogs } from "../../../../sources/other-logs/node/index.ts";
 import {
   embeddedRunName,
   openClusterHistory,

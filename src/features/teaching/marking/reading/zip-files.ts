@@ -1,4 +1,4 @@
-import { zipMembers, type ArchiveMember } from "../../../../sources/node-files/node/index.ts";
+import { zipMembers, type ArchiveMember } from "../../../../sources/other-logs/node/index.ts";
 import { formatDetectionBytes } from "../../../../sources/file-text/index.ts";
 import {
   joinSubmissionPath,

@@ -6,16 +6,19 @@ import { pathExists, runFoldersIn, retryRead } from "../../../../platform/node/i
 import { LabFolder } from "../../../../sources/node-files/index.ts";
 import {
   fileNoticeText,
+  oneLine,
+  taskNumberOfOutputFile,
+} from "../../../../sources/file-text/index.ts";
+import {
   findInFolder,
   folderWithFiles,
   labFilesIn,
   linesFileName,
-  oneLine,
   readFilesConsistently,
   readFileStart,
   readLabFile,
   type FoundFiles,
-} from "../../../../sources/node-files/node/index.ts";
+} from "../../../../sources/node-files/disk/index.ts";
 import {
   CannotUnpack,
   embeddedFiles,
@@ -34,7 +37,6 @@ import {
   type EmbeddedFile,
   type OpenedRun,
 } from "../../../../sources/saved/index.ts";
-import { taskNumberOfOutputFile } from "../../../../sources/file-text/index.ts";
 import { answersFileName, isAnswersFile, readAnswers } from "../../answers/index.ts";
 import { readAnswersFile, type AnswersFileContents } from "../../answers/node/index.ts";
 import { outputWithoutPaths } from "../file-output.ts";

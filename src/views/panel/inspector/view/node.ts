@@ -20,7 +20,7 @@ import {
   termChip,
   type InspectorField,
 } from "./widgets.ts";
-import { renderProgramDetails } from "./program.ts";
+import { renderProgramDetails } from "../../programs/view/program.ts";
 import { withCould } from "../../drawing/view/could.ts";
 import type { InspectorContext } from "../../drawing/view/inspector-context.ts";
 

@@ -14,7 +14,7 @@ import {
   type ClusterHeadline,
 } from "../../cluster/headline.ts";
 import { shownDiagnosis } from "../../cluster/shown-diagnosis.ts";
-import { diagnosisHeader } from "../../headers/view/diagnosis-header.ts";
+import { diagnosisHeader } from "../../programs/view/diagnosis-header.ts";
 import type { Diagnosis } from "../../../../rules/index.ts";
 import { diagnosisHeadline, withFullStop } from "../../../wording/index.ts";
 import { hasNodeFiles } from "../../inspector/model.ts";
@@ -22,9 +22,9 @@ import { hasToolsInHeadline } from "../toolbar-tools.ts";
 import { fitHeadline } from "./fit-headline.ts";
 import { chipContent } from "./status-chip.ts";
 import { html } from "../../drawing/view/html.ts";
-import { ownNodesHeader } from "../../headers/view/own-nodes-header.ts";
+import { ownNodesHeader } from "../../programs/view/own-nodes-header.ts";
 import { isolateButtonKeys } from "../../drawing/view/roving-tabindex.ts";
-import { recordingHeader, savedRunHeader } from "../../headers/view/run-header.ts";
+import { recordingHeader, savedRunHeader } from "../../programs/view/run-header.ts";
 import { scenarioHeader } from "../../headers/view/scenario-header.ts";
 import { simulationHeader } from "../../headers/view/simulation-header.ts";
 import { termColourStyle } from "../../../frame/view/index.ts";

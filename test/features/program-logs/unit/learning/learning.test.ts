@@ -5,7 +5,7 @@ import { lineShapeOf } from "../../../../../src/features/program-logs/learning/l
 import { LogSample } from "../../../../../src/features/program-logs/learning/log-sample.ts";
 import { readLineWithForms } from "../../../../../src/sources/other-logs/programs/line-form.ts";
 import { learnLineForms } from "../../../../../src/features/program-logs/learning/learned-lines.ts";
-import { readLineForms } from "../../../../../src/sources/node-files/node/index.ts";
+import { readLineForms } from "../../../../../src/sources/node-files/disk/index.ts";
 import { runInTimeSlices } from "../../../../../src/platform/index.ts";
 import { longTest } from "../../../../support/long-test.ts";
 

@@ -6,7 +6,7 @@ import { gzipSync } from "node:zlib";
 import { Run } from "../../../../../src/run/index.ts";
 import { logsSource } from "../../../../../src/features/program-logs/playback/logs-source.ts";
 import { logsToPlay } from "../../../../../src/features/program-logs/node/logs-to-play.ts";
-import { readLineForms } from "../../../../../src/sources/node-files/node/index.ts";
+import { readLineForms } from "../../../../../src/sources/node-files/disk/index.ts";
 import { createZip } from "../../../../support/create-zip.ts";
 import { folderFor } from "../../../../unit/sources/live/folders.ts";
 

@@ -5,7 +5,7 @@ import {
   parseGoPrintCalls,
   printCallTemplate,
 } from "../../../../../src/features/program-logs/node/go-prints.ts";
-import { readLineForms } from "../../../../../src/sources/node-files/node/lines-file.ts";
+import { readLineForms } from "../../../../../src/sources/node-files/disk/lines-file.ts";
 import { suggestLineForms } from "../../../../../src/features/program-logs/node/suggest-lines.ts";
 import {
   appendToLinesFile,

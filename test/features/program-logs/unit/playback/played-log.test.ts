@@ -11,7 +11,7 @@ import { momentTime } from "../../../../../src/views/panel/cluster/moment-time.t
 import { createHeadline, headlineText } from "../../../../../src/views/panel/cluster/headline.ts";
 import { isMajorityKnown } from "../../../../../src/views/panel/cluster/voting.ts";
 import { majorityOf } from "../../../../../src/raft/index.ts";
-import { splitAtLogReferences } from "../../../../../src/views/panel/headers/quoted-lines.ts";
+import { splitAtLogReferences } from "../../../../../src/views/panel/programs/quoted-lines.ts";
 import type { PanelPicture } from "../../../../../src/views/panel/index.ts";
 import { logTableModel } from "../../../../../src/views/panel/log-table/model.ts";
 import { roundTicks } from "../../../../../src/views/panel/timeline/ticks.ts";

@@ -3,7 +3,7 @@ import { readFileSync } from "node:fs";
 import { test, type TestContext } from "node:test";
 import { defaultTask } from "../../../../../src/features/teaching/marking/index.ts";
 import { markSubmission } from "../../../../../src/features/teaching/marking/node/index.ts";
-import { readNamedFiles } from "../../../../../src/sources/node-files/node/index.ts";
+import { readNamedFiles } from "../../../../../src/sources/node-files/disk/index.ts";
 import { visibleNamesIn } from "../../../../support/visible-names.ts";
 import { folderWith, fullMarks } from "../../support/class-fixtures.ts";
 

@@ -13,7 +13,7 @@ import {
   SubmissionReadBudget,
 } from "../../../../../src/features/teaching/marking/reading/submission-file.ts";
 import { openZip } from "../../../../../src/features/teaching/marking/reading/zip-files.ts";
-import { pathInArchive } from "../../../../../src/sources/node-files/node/archive-names.ts";
+import { pathInArchive } from "../../../../../src/sources/other-logs/node/archive-names.ts";
 import { createZip, type ZipEntry, type ZipOptions } from "../../../../support/create-zip.ts";
 import { longTest } from "../../../../support/long-test.ts";
 

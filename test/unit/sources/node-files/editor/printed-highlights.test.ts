@@ -2,12 +2,8 @@ import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { test } from "node:test";
 import { gunzipSync } from "node:zlib";
-import {
-  captionsOf,
-  LabFolder,
-  PrintedLineHighlighter,
-  winMarksOf,
-} from "../../../../../src/sources/node-files/index.ts";
+import { captionsOf, LabFolder, winMarksOf } from "../../../../../src/sources/node-files/index.ts";
+import { PrintedLineHighlighter } from "../../../../../src/sources/other-logs/editor/printed-line-highlighter.ts";
 import { log, nodeOutput } from "../lab.ts";
 import { printedMarks } from "./marked.ts";
 

@@ -1,6 +1,9 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { hasRaftWords, hasTermsAndRoles } from "../../../../../src/sources/node-files/index.ts";
+import {
+  hasRaftWords,
+  hasTermsAndRoles,
+} from "../../../../../src/sources/other-logs/editor/raft-words.ts";
 
 test("a log gets colours if its lines have Raft's terms and roles", () => {
   assert.ok(hasTermsAndRoles("[term 2] LEADER elected\n[term 3] CANDIDATE requesting votes\n"));

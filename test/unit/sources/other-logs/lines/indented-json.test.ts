@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { readLogFromChunks } from "../../../../../src/sources/node-files/node/lab-log-file.ts";
+import { readLogFromChunks } from "../../../../../src/sources/other-logs/node/lab-log-file.ts";
 import type { LabLog } from "../../../../../src/sources/other-logs/index.ts";
 import { lab } from "../../node-files/lab.ts";
 import { a, b, etcd, wins } from "../log-builders.ts";

@@ -4,7 +4,7 @@ import {
   readStatement,
   unsupportedProgramOfLine,
 } from "../../../../../src/sources/other-logs/programs/read-line.ts";
-import { readLogFromChunks } from "../../../../../src/sources/node-files/node/lab-log-file.ts";
+import { readLogFromChunks } from "../../../../../src/sources/other-logs/node/lab-log-file.ts";
 import { formatStatementBriefly } from "../log-text.ts";
 
 // The lines of a program are understood in the forms in which people get them: through the system's journal,

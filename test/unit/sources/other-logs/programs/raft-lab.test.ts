@@ -2,7 +2,7 @@ import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { test } from "node:test";
-import { findInFolder } from "../../../../../src/sources/node-files/node/index.ts";
+import { findInFolder } from "../../../../../src/sources/node-files/disk/index.ts";
 import { leadersText } from "../leaders-text.ts";
 
 const sample = new URL("../../../../../samples/class/blue/", import.meta.url);

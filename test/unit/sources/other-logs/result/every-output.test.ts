@@ -4,7 +4,7 @@ import { gzipSync } from "node:zlib";
 import { resultOf } from "../../../../../src/cluster/index.ts";
 import { leadersJson } from "../../../../../src/features/program-logs/cli/leaders-json.ts";
 import { buildLoggedRun } from "../../../../../src/features/program-logs/playback/logged-run.ts";
-import { findInFolder } from "../../../../../src/sources/node-files/node/index.ts";
+import { findInFolder } from "../../../../../src/sources/node-files/disk/index.ts";
 import type { RunDoubt } from "../../../../../src/sources/other-logs/result/run-doubts.ts";
 import { leaderTablesFromLogs } from "../../../../../src/features/teaching/report/file-output.ts";
 import { runCommandOnFiles, vaultLogOf } from "../../../../support/vault-logs.ts";

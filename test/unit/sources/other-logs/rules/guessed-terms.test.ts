@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { withShortTexts } from "../../../../../src/hosts/language-server/shown-problems.ts";
+import { withShortTexts } from "../../../../../src/hosts/language-server/other-logs/shown-problems.ts";
 import { lab } from "../../node-files/lab.ts";
 
 /** The problems that the editor shows if these sentences follow a win in term 5. */

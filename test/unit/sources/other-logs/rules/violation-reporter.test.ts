@@ -4,7 +4,7 @@ import { test } from "node:test";
 import { clustersIn } from "../../../../../src/sources/other-logs/runs/clusters.ts";
 import { checkLabLogs } from "../../../../../src/sources/other-logs/rules/check-lab-logs.ts";
 import { ProblemCollector } from "../../../../../src/sources/file-text/problem-collector.ts";
-import { readLogFromChunks } from "../../../../../src/sources/node-files/node/lab-log-file.ts";
+import { readLogFromChunks } from "../../../../../src/sources/other-logs/node/lab-log-file.ts";
 import { LabFolder } from "../../../../../src/sources/node-files/index.ts";
 import { lab } from "../../node-files/lab.ts";
 import { a, b, etcd, foundIn } from "../log-builders.ts";

@@ -2,7 +2,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { momentOfStatement } from "../../../../../src/run/history/index.ts";
 import type { TraceEvent } from "../../../../../src/trace/index.ts";
-import { diffValue } from "../../../../../src/views/panel/inspector/diff-value.ts";
+import { diffValue } from "../../../../../src/views/panel/programs/diff-value.ts";
 import {
   allPrintsFilter,
   type PanelPicture,

@@ -3,7 +3,7 @@ import { lstat, open, readdir } from "node:fs/promises";
 import { basename, join } from "node:path";
 import { retryRead } from "../../../../../platform/node/index.ts";
 import { errorName } from "../../../../../cluster/index.ts";
-import { readFileStart } from "../../../../../sources/node-files/node/index.ts";
+import { readFileStart } from "../../../../../sources/node-files/disk/index.ts";
 import { isIgnoredName } from "../../../../../sources/file-text/index.ts";
 import type { Upload } from "../../marked-submission.ts";
 import {

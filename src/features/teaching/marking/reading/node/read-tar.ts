@@ -1,5 +1,5 @@
 import { buffer } from "node:stream/consumers";
-import { tarMembers } from "../../../../../sources/node-files/node/index.ts";
+import { tarMembers } from "../../../../../sources/other-logs/node/index.ts";
 import { formatDetectionBytes, isIgnoredName } from "../../../../../sources/file-text/index.ts";
 import { gunzippedPieces, isGzip } from "../gunzip-file.ts";
 import {

@@ -18,7 +18,7 @@ export interface Beat {
   /** The text asks the reader to cause what happens next. */
   readonly isInvitation?: true;
   /** If present, a simple picture with only these parts takes the place of the panel. */
-  readonly drawn?: readonly SceneLayer[];
+  readonly drawn?: readonly SketchLayer[];
   /** Without such a picture: what the panel shows besides the nodes, until Details is on. */
   readonly details?: readonly BeatDetail[];
   /** The groups of nodes that this picture points out. */
@@ -32,8 +32,8 @@ export interface BeatChoice {
   readonly node: NodeId | null;
 }
 
-export const sceneLayers = ["roles", "timers", "heartbeats", "clients", "logs", "terms"] as const;
-export type SceneLayer = (typeof sceneLayers)[number];
+export const sketchLayers = ["roles", "timers", "heartbeats", "clients", "logs", "terms"] as const;
+export type SketchLayer = (typeof sketchLayers)[number];
 
 export const beatDetails = [
   "none",

@@ -3,11 +3,11 @@ export { addMember, hasReadyLeader, shouldRetryChange } from "./add-member.ts";
 export { outcomeIn, OutcomeWaiter, type ActionOutcome } from "./outcomes.ts";
 export {
   beatDetails,
-  sceneLayers,
+  sketchLayers,
   type Beat,
   type BeatCommentary,
   type BeatDetail,
-  type SceneLayer,
+  type SketchLayer,
 } from "./beat.ts";
 export { Run, type RunListener, type RunOptions } from "./run.ts";
 export { findMomentWhere } from "./search.ts";

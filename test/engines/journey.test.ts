@@ -79,7 +79,7 @@ for (const engine of engines) {
 
     test("the tour goes on to its next beat", async () => {
       await browser.open(`${onDisk("lab.html")}#beat=1`);
-      await browser.find(".scene");
+      await browser.find(".sketch");
       await browser.click(".beat-next");
       await browser.find(".beat-count", "2 ");
     });

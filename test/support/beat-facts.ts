@@ -1,5 +1,5 @@
 import { Run, type RunSource } from "../../src/run/index.ts";
-import { formatSceneNode } from "../../src/views/panel/lessons/scene-labels.ts";
+import { formatSketchNode } from "../../src/views/panel/lessons/sketch-labels.ts";
 import { remainingTimer } from "../../src/views/panel/cluster/node-status.ts";
 import type { PanelPicture } from "../../src/views/panel/index.ts";
 import { messagePosition } from "../../src/views/panel/ring/message-position.ts";
@@ -23,9 +23,9 @@ export type BeatFacts = ReturnType<typeof factsOf>;
 
 function factsOf(picture: PanelPicture) {
   const { beat, nodes, clock } = picture;
-  if (beat?.scene == null) throw new Error("this beat has no simple picture");
-  const { scene } = beat;
-  const { parts, values, logs, clients, messages, marks, invited } = scene;
+  if (beat?.sketch == null) throw new Error("this beat has no simple picture");
+  const { sketch } = beat;
+  const { parts, values, logs, clients, messages, marks, invited } = sketch;
   const each = (text: (node: PanelPicture["nodes"][number]) => string | number, between = " ") =>
     nodes.map(text).join(between);
   const [side] = picture.facts.sides;
@@ -45,7 +45,7 @@ function factsOf(picture: PanelPicture) {
     text: beat.text,
     parts: parts.join(" "),
     roles: each(({ life, role }) => (life === "running" ? role : "down")),
-    labels: each((node) => formatSceneNode(node, scene, picture).label, ", "),
+    labels: each((node) => formatSketchNode(node, sketch, picture).label, ", "),
     terms: each(({ currentTerm }) => currentTerm),
     values: each(({ id }) => values[id] || "-"),
     /** An entry that is not final stands in brackets. */

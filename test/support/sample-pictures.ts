@@ -472,8 +472,8 @@ export function openSample(name: string, selection: unknown): Sample {
 
 /** Each sample of the tour, or of the lesson in the paper's words, is the last beat that passes its test. */
 const beatSamples: Readonly<Record<string, (beat: BeatPicture) => boolean>> = {
-  tour: ({ scene }) =>
-    scene !== null && scene.parts.includes("terms") && scene.messages.some(({ text }) => text),
+  tour: ({ sketch }) =>
+    sketch !== null && sketch.parts.includes("terms") && sketch.messages.some(({ text }) => text),
   "tour-question": ({ choices }) => choices.length > 0,
   "tour-end": ({ end }) => end !== null,
   paper: ({ focus }) => focus === null,

@@ -4,7 +4,7 @@ import { builtinModules } from "node:module";
 import { dirname, join, normalize, sep } from "node:path";
 import { test } from "node:test";
 import { visibleNamesIn } from "../support/visible-names.ts";
-import { layerTable } from "./layer-table.ts";
+import { callersInLayer, layerTable } from "./layer-table.ts";
 
 const root = join(import.meta.dirname, "../..");
 const layers = new Map(layerTable.map((layer) => [layer.folder, layer]));
@@ -122,6 +122,17 @@ test("a layer off the main path is found in a file that is not listed as its use
     wrongImportsIn(importing(path, "rules/linearizability/index.ts")).join();
   assert.equal(faults("features/own-nodes/planted.ts"), "");
   assert.match(faults("run/planted.ts"), /off the main path/);
+});
+
+test("a folder off the main path is imported only by the listed files of its layer", () => {
+  for (const [folder, listed] of Object.entries(callersInLayer)) {
+    const isInside = (path: string) => path.startsWith(`${folder}/`);
+    const callers = files.filter((file) => !isInside(file.path) && importedBy(file).some(isInside));
+    assert.deepEqual(
+      callers.map(({ path }) => path).toSorted(),
+      listed.map((path) => `${layerOf(folder)}/${path}`),
+    );
+  }
 });
 
 test("a feature may use another only through the index at its top, and never in a circle", () => {

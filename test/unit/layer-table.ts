@@ -589,3 +589,38 @@ const entryLayers: readonly Layer[] = [
 
 /** Who may import whom, from the bottom up. architecture.test.ts fails when the code breaks this table. */
 export const layerTable = [...mainLayers, ...featureLayers, ...entryLayers];
+
+/** The folders under src that a reader of the main path may skip. ARCHITECTURE.md lists them, too. */
+export const offMainPath = [
+  "features",
+  "hosts/cli",
+  "hosts/language-server/other-logs",
+  "hosts/library",
+  "hosts/web",
+  "rules/linearizability",
+  "sources/node-files/pastes",
+  "sources/other-logs",
+  "sources/saved",
+  "sources/scenario",
+  "sources/simulator",
+  "views/counterexample",
+  "views/panel/lessons",
+  "views/panel/programs",
+  "views/presenter/panel/lessons",
+  "views/presenter/panel/programs",
+  "views/wording/programs",
+];
+
+/** Some of these lie inside a layer of the main path. Of that layer, only these files may import them. */
+export const callersInLayer: Readonly<Record<string, readonly string[]>> = {
+  "hosts/language-server/other-logs": ["problem-reporter.ts", "serve.ts", "watched-lab.ts"],
+  "views/panel/lessons": ["main.ts"],
+  "views/panel/programs": ["inspector/view/node.ts", "toolbar/view/status-view.ts"],
+  "views/presenter/panel/lessons": ["index.ts", "panel/panel-session.ts"],
+  "views/presenter/panel/programs": [
+    "panel/event-list.ts",
+    "panel/panel-session.ts",
+    "panel/selection-detail.ts",
+  ],
+  "views/wording/programs": ["index.ts"],
+};

@@ -44,7 +44,7 @@ async function takeTour(page: Page, into: string): Promise<void> {
   const take = (beat: number) =>
     page.screenshot({ path: join(into, `${String(beat).padStart(2, "0")}.png`) });
   await page.goto(pathToFileURL(file).href);
-  await panel.locator(".scene-pointer").waitFor();
+  await panel.locator(".sketch-pointer").waitFor();
   await take(0);
   await page.locator(".door-ways .primary").click();
   for (let beat = 1; ; beat++) {

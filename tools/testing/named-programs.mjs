@@ -63,6 +63,7 @@ export const namedPrograms = {
       "test/environments/play.ts",
       "plays random students on an imitated laptop",
     ),
+    lines: program("tools/testing/lines.ts", "counts the lines of src and of the main path"),
     paper: program("tools/paper/main.ts", "repeats Figure 16 of the paper"),
     "sabotage:shrink": program(
       "test/sabotage/shrink.ts",

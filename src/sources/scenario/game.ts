@@ -101,7 +101,7 @@ export interface MoveRejection {
 export class Game {
   readonly scenario: Scenario;
   /** The lines of the scene that have failed. Such a game is not what its author meant. */
-  readonly sceneFailures: readonly FailedLine[];
+  readonly setupFailures: readonly FailedLine[];
   readonly #cluster: ScenarioCluster;
   readonly #history: GameHistory;
   readonly #ids: readonly NodeId[];
@@ -130,7 +130,7 @@ export class Game {
     this.#ids = this.#cluster.members;
     const failures = this.#playSteps(scenario.steps);
     this.#checkWin();
-    this.sceneFailures = failures.length > 0 ? failures : this.#flawsOfScene();
+    this.setupFailures = failures.length > 0 ? failures : this.#flawsOfScene();
   }
 
   get nodes(): readonly GameNode[] {

@@ -1,4 +1,4 @@
-import { beatDetails, sceneLayers } from "../../run/index.ts";
+import { beatDetails, sketchLayers } from "../../run/index.ts";
 import type { LineScanner } from "./line-scanner.ts";
 import type { KnownNodeNames } from "./read-nodes.ts";
 import { readKeywords, readQuoted } from "./read-values.ts";
@@ -19,7 +19,7 @@ export const narrationStepReaders = {
     const title = readQuoted(line, "a title", maxLengths.chapter);
     return title === undefined ? undefined : { kind: "chapter", title };
   },
-  draw: (line) => ({ kind: "draw", parts: readKeywords(line, sceneLayers) }),
+  draw: (line) => ({ kind: "draw", parts: readKeywords(line, sketchLayers) }),
   detail: (line) => ({ kind: "detail", parts: readKeywords(line, beatDetails) }),
   // A set such as `any followers` would draw from the seed, and so change the run.
   mark(line, names) {

@@ -58,8 +58,8 @@ function runPuzzle(
     },
   });
   const failures =
-    game.sceneFailures.length > 0
-      ? game.sceneFailures
+    game.setupFailures.length > 0
+      ? game.setupFailures
       : playSolution(game, puzzle).map((failure) => ({ ...failure, events }));
   const { findings } = game;
   for (const failure of failures) wentWrong(failure.events);

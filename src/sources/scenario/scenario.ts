@@ -7,7 +7,7 @@ import type {
   Term,
   Timing,
 } from "../../raft/index.ts";
-import type { BeatDetail, SceneLayer } from "../../run/index.ts";
+import type { BeatDetail, SketchLayer } from "../../run/index.ts";
 import type { DriverSettings, TimeRange } from "../simulator/index.ts";
 
 /**
@@ -186,7 +186,7 @@ export type NarrationStep =
   /** A chapter begins at the next stop. */
   | { readonly kind: "chapter"; readonly title: string }
   /** From here on, the simple picture with these parts takes the place of the panel. */
-  | { readonly kind: "draw"; readonly parts: readonly SceneLayer[] }
+  | { readonly kind: "draw"; readonly parts: readonly SketchLayer[] }
   /** At the next stop, that picture points these nodes out as a group. */
   | { readonly kind: "mark"; readonly nodes: readonly NodeId[]; readonly label: string }
   /** From here on, the panel shows these parts besides the nodes. */

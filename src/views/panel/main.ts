@@ -243,15 +243,15 @@ class Page {
   #drawParts(now: number, time: number, isAtRest: boolean): void {
     const model = this.#model;
     const { phase, showsDetails, selection } = model;
-    const hasScene = this.#beats.hasPicture;
+    const hasSketch = this.#beats.hasPicture;
     const wholeMillis =
       isAtRest && selection === null ? intervalMillis.whole : intervalMillis.timers;
     const isWholeDue = now - this.#drawnWhole >= wholeMillis;
     if (isAtRest && !isWholeDue && now - this.#drawnTimers < intervalMillis.timers) {
-      return (hasScene ? this.#beats : this.#stage).drawMessages(model, time);
+      return (hasSketch ? this.#beats : this.#stage).drawMessages(model, time);
     }
     this.#drawnTimers = now;
-    if (!isWholeDue && !showsDetails && !hasScene) return this.#stage.drawRing(model, time);
+    if (!isWholeDue && !showsDetails && !hasSketch) return this.#stage.drawRing(model, time);
     this.#drawnWhole = now;
     this.#hiddenCluster.draw(model);
     this.#beats.draw(model, time);

@@ -4,7 +4,7 @@ export { NodeOutputPump, type ShownOutput } from "./node-output/node-output-pump
 export { NodeOutputSession } from "./node-output/node-output-session.ts";
 export { areLinkEvents, formatLinkChanges, isSameNetworkChange } from "./panel/link-lines.ts";
 export { chaptersOf, type BeatPlayer } from "./panel/lessons/beat-player.ts";
-export { sceneMessages, sceneMessageText } from "./panel/lessons/scene-builder.ts";
+export { sketchMessages, sketchMessageText } from "./panel/lessons/sketch-builder.ts";
 export { PanelPump } from "./panel/panel-pump.ts";
 export { PanelSession } from "./panel/panel-session.ts";
 export { sessionOptionsOf } from "./panel/session-options.ts";

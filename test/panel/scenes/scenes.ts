@@ -6,6 +6,9 @@
  */
 import { paper, screens, type Screen } from "./screens.ts";
 
+/** `compare` draws the scenes with release 0.12.0, too, which has the second class. */
+const sketch = ":is(.sketch, .scene)";
+
 export interface Scene {
   readonly name: string;
   readonly source: SceneSource;
@@ -40,7 +43,7 @@ const experiment = [
 const noMajority = ["6000:crash:n1", "6100:crash:n2"];
 
 export const scenes: readonly Scene[] = [
-  { name: "front-page", source: { kind: "page" }, shows: ".scene .is-candidate" },
+  { name: "front-page", source: { kind: "page" }, shows: `${sketch} .is-candidate` },
 
   simulation("first-leader", three, [], 5000),
   simulation("entry-in-flight", three, [submit(6000, { x: 1 })], 6150),
@@ -98,10 +101,10 @@ export const scenes: readonly Scene[] = [
   simulation("slide-of-experiment", `${three}&slide`, experiment, 19_000),
   linked("slide-of-lesson", "lesson=split-vote&beat=2&slide", ".is-slide .beat-text"),
 
-  linked("tour-question", "beat=12", ".scene .timer"),
-  linked("tour-commit", "beat=27", ".scene .is-committed"),
-  linked("tour-split-vote", "beat=35", ".scene .is-candidate"),
-  linked("tour-two-leaders", "beat=51", ".scene .is-leader"),
+  linked("tour-question", "beat=12", `${sketch} .timer`),
+  linked("tour-commit", "beat=27", `${sketch} .is-committed`),
+  linked("tour-split-vote", "beat=35", `${sketch} .is-candidate`),
+  linked("tour-two-leaders", "beat=51", `${sketch} .is-leader`),
   linked("tour-paper-logs", "tour=7", ".is-guided .cell"),
   linked("tour-paper-timeline", "tour=5", ".is-guided .timeline-picture"),
 

@@ -36,14 +36,14 @@ test("a new visitor crashes the leader, takes each of the three ways, and later 
     return Object.assign(new Image(), { src: link.href }).decode();
   });
 
-  const leader = panel.locator(".scene .is-leader");
+  const leader = panel.locator(".sketch .is-leader");
   const first = await leader
-    .filter({ has: panel.locator(".scene-pointer") })
+    .filter({ has: panel.locator(".sketch-pointer") })
     .getAttribute("data-node");
   const words = [await wordsIn(page.locator("body")), await wordsIn(panel.locator("body"))].flat();
   assert(words.length > 20 && words.length <= 70, words.join(" "));
   await leader.getByRole("button").click();
-  await panel.locator(`.scene .is-down[data-node="${first}"]`).waitFor();
+  await panel.locator(`.sketch .is-down[data-node="${first}"]`).waitFor();
   await leader.waitFor();
   assert.equal(page.url(), address);
 

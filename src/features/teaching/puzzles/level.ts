@@ -27,9 +27,9 @@ export function readLevel(text: string): ReadLevelResult {
   const { scenario } = parsed;
   const { puzzle } = scenario;
   if (puzzle === undefined) return { kind: "noGoal" };
-  const { sceneFailures } = new Game(scenario, { isQuick: true });
-  if (sceneFailures.length === 0) return { kind: "level", level: { ...scenario, puzzle } };
-  const problems = sceneFailures.map(({ line, text: why }) => ({ line, column: 1, text: why }));
+  const { setupFailures } = new Game(scenario, { isQuick: true });
+  if (setupFailures.length === 0) return { kind: "level", level: { ...scenario, puzzle } };
+  const problems = setupFailures.map(({ line, text: why }) => ({ line, column: 1, text: why }));
   return { kind: "problems", problems };
 }
 

@@ -20,7 +20,7 @@ export function* ruleRestoredFilm(level: Level, lines: readonly string[]): Gener
   const scene = createBoardFrame(won);
   yield;
   const kept = new Game(level, { ignoring: [], isQuick: true });
-  if (kept.sceneFailures.length > 0 && !kept.isWon) {
+  if (kept.setupFailures.length > 0 && !kept.isWon) {
     const text =
       "With the rule, the nodes never get to where this puzzle begins. So your moves cannot be played.";
     return { title, frames: [scene], conclusion: [plain(text), rule] };

@@ -32,9 +32,9 @@ export function* refusalFilm(nodes: readonly GeneratedLog[], flaw: LogFlaw): Gen
   });
   const recorder = new FilmRecorder(start);
   yield;
-  const scene = { recorder, flaw, leader: leader.id, voter: voter.id };
-  if (flaw.rule === "falling") showStaleLeader(scene, Math.max(...kept));
-  else showMismatch(scene);
+  const setup = { recorder, flaw, leader: leader.id, voter: voter.id };
+  if (flaw.rule === "falling") showStaleLeader(setup, Math.max(...kept));
+  else showMismatch(setup);
   const text = `${nodeName(node.id)} cannot get the log of the question in this way.`;
   return recorder.film("A node refuses the step that these logs need", [
     { text, section: "" },
@@ -42,34 +42,34 @@ export function* refusalFilm(nodes: readonly GeneratedLog[], flaw: LogFlaw): Gen
   ]);
 }
 
-interface RefusalScene {
+interface RefusalSetup {
   readonly recorder: FilmRecorder;
   readonly flaw: LogFlaw;
   readonly leader: NodeId;
   readonly voter: NodeId;
 }
 
-function showStaleLeader(scene: RefusalScene, newerTerm: Term): void {
-  const { recorder, flaw, leader, voter } = scene;
+function showStaleLeader(setup: RefusalSetup, newerTerm: Term): void {
+  const { recorder, flaw, leader, voter } = setup;
   recorder.elect(leader, flaw.term, [voter]);
   recorder.fill(leader, flaw.index);
   // The node has entries of a newer term, so the voter has helped to elect that term's leader. It times
   // out once more, because a vote for itself in that very term would contradict this.
   recorder.raiseTerm(voter, newerTerm + 1);
   recorder.play(`crash ${voter}`, `restart ${voter}`, "lose all to all");
-  showStart(scene);
+  showStart(setup);
   const text = `${nodeName(flaw.node.id)} is in term ${newerTerm}, so it rejects a request from term ${flaw.term}.`;
-  showRefusal(scene, { text, section: "§5.1" });
+  showRefusal(setup, { text, section: "§5.1" });
 }
 
-function showMismatch(scene: RefusalScene): void {
-  const { recorder, flaw, leader, voter } = scene;
+function showMismatch(setup: RefusalSetup): void {
+  const { recorder, flaw, leader, voter } = setup;
   const { node, term, witness } = flaw;
   const first = witness.log.indexOf(term) + 1;
-  showStart(scene);
+  showStart(setup);
   recorder.showElection(leader, term, [voter]);
   const text = `The request needs an entry of term ${witness.log[first - 2] ?? 0} at index ${first - 1}, just before the new one. ${nodeName(node.id)} has no such entry.`;
-  showRefusal(scene, { text, section: "§5.3" });
+  showRefusal(setup, { text, section: "§5.3" });
   recorder.play(`talk ${leader} ${node.id}`, "lose all to all");
   recorder.show(
     `${nodeName(leader)} goes back, and sends earlier entries too. ${nodeName(node.id)} now has an entry of term ${term}, but only after the same entries as the leader.`,
@@ -78,12 +78,12 @@ function showMismatch(scene: RefusalScene): void {
   );
 }
 
-function showStart({ recorder, flaw: { node, index, term } }: RefusalScene): void {
+function showStart({ recorder, flaw: { node, index, term } }: RefusalSetup): void {
   const text = `This run begins earlier, with logs that can occur. To get its log of the question, ${nodeName(node.id)} needs an entry of term ${term} at index ${index}.`;
   recorder.showStart(text, [{ kind: "node", node: node.id }]);
 }
 
-function showRefusal({ recorder, flaw, leader, voter }: RefusalScene, why: CitedSentence): void {
+function showRefusal({ recorder, flaw, leader, voter }: RefusalSetup, why: CitedSentence): void {
   const { id } = flaw.node;
   const underWay = (): readonly BoardSpot[] =>
     recorder.board.messages.map(({ key }) => ({ kind: "message", key }));

@@ -1,8 +1,8 @@
 import { majorityOf } from "../../../raft/index.ts";
 import type { Run } from "../../../run/index.ts";
 import { leaderIn, type ClusterView } from "../../../trace/index.ts";
-import type { BeatPicture, ScenePicture } from "../../../views/panel/index.ts";
-import { sceneMessages, sceneMessageText } from "../../../views/presenter/index.ts";
+import type { BeatPicture, SketchPicture } from "../../../views/panel/index.ts";
+import { sketchMessages, sketchMessageText } from "../../../views/presenter/index.ts";
 import { createNameLookup } from "../../../views/wording/sentences/index.ts";
 
 /** The page draws a little behind the cluster, so it still needs the messages of this time. */
@@ -15,12 +15,12 @@ export function landingPicture({
 }: Pick<Run, "history" | "members">): BeatPicture {
   const { view, count: seq, end } = history;
   const leader = leaderIn(view);
-  const parts: ScenePicture["parts"] =
+  const parts: SketchPicture["parts"] =
     leader === undefined ? ["roles", "timers"] : ["roles", "heartbeats"];
-  const messages = sceneMessages(
+  const messages = sketchMessages(
     history,
     { seq, time: Infinity, since: end - behindMillis },
-    ({ message }) => sceneMessageText(message, parts),
+    ({ message }) => sketchMessageText(message, parts),
   );
   const isFirstLeader = leader?.currentTerm === 1 && downIn(view) === 0;
   const invited = isFirstLeader ? ({ kind: "node", id: leader.id } as const) : null;
@@ -36,7 +36,7 @@ export function landingPicture({
     choices: [],
     guess: null,
     chapters: [],
-    scene: { parts, values: {}, logs: {}, clients: [], messages, marks: [], invited },
+    sketch: { parts, values: {}, logs: {}, clients: [], messages, marks: [], invited },
     end: null,
   };
 }

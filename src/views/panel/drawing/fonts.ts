@@ -1,4 +1,4 @@
-import { captionSize, labelSize, sceneTextSize, unitless } from "./sizes.ts";
+import { captionSize, labelSize, sketchTextSize, unitless } from "./sizes.ts";
 
 /** The fonts of the style sheets, as `textWidth` takes them. */
 export const fonts = {
@@ -8,5 +8,5 @@ export const fonts = {
   label: `${labelSize}px`,
   boldLabel: `${unitless.boldWeight} ${labelSize}px`,
   monoLabel: `${labelSize}px mono`,
-  scene: `${sceneTextSize}px`,
+  sketch: `${sketchTextSize}px`,
 };

@@ -4,7 +4,7 @@
 export const captionSize = 11;
 export const labelSize = 12;
 /** The texts of the tour's simple picture. */
-export const sceneTextSize = 19;
+export const sketchTextSize = 19;
 
 /** The room at each side of the actions and of the player. */
 export const bandPadding = 12;

@@ -25,7 +25,7 @@ export interface BeatPicture {
   readonly guess: ReaderGuess | null;
   readonly chapters: readonly { readonly title: string; readonly first: number }[];
   /** The simple picture, which takes the place of the panel. */
-  readonly scene: ScenePicture | null;
+  readonly sketch: SketchPicture | null;
   /** The last page of the tour, which takes the place of any picture. */
   readonly end: TourEndPicture | null;
 }
@@ -55,13 +55,13 @@ export interface TourEndPicture {
 }
 
 /** What the simple picture needs besides the nodes of the panel. */
-export interface ScenePicture {
+export interface SketchPicture {
   readonly parts: readonly ("roles" | "timers" | "heartbeats" | "clients" | "logs" | "terms")[];
   /** What each node has applied. Empty while no clients are drawn. */
   readonly values: Readonly<Record<NodeId, string>>;
-  readonly logs: Readonly<Record<NodeId, readonly SceneEntry[]>>;
-  readonly clients: readonly SceneClient[];
-  readonly messages: readonly SceneMessage[];
+  readonly logs: Readonly<Record<NodeId, readonly SketchEntry[]>>;
+  readonly clients: readonly SketchClient[];
+  readonly messages: readonly SketchMessage[];
   /** The groups of nodes that the text speaks of. */
   readonly marks: readonly { readonly nodes: readonly NodeId[]; readonly label: string }[];
   /** What the reader is asked to click. */
@@ -74,14 +74,14 @@ export interface ScenePicture {
     | null;
 }
 
-export interface SceneEntry {
+export interface SketchEntry {
   readonly text: string;
   readonly term: Term;
   /** Whether this node knows that the entry is committed. */
   readonly isCommitted: boolean;
 }
 
-export interface SceneClient {
+export interface SketchClient {
   readonly id: string;
   readonly name: string;
   /** The node that it talks to. Null while the client has not appeared; its place stays free. */
@@ -90,7 +90,7 @@ export interface SceneClient {
 }
 
 /** A message between nodes, or between a client and a node. Its end may still lie in the future. */
-export interface SceneMessage {
+export interface SketchMessage {
   readonly key: string;
   readonly from: string;
   readonly to: string;

@@ -143,7 +143,7 @@ suite("getting started", () => {
     );
     await skipTo(question);
     await picturesInThemes("tour-election");
-    await click(`.scene [data-node="${right?.node}"] [role="button"]`);
+    await click(`.sketch [data-node="${right?.node}"] [role="button"]`);
     await texts(".beat-guess");
     await screenshot("tour-on-the-way");
     await skipTo(answer);

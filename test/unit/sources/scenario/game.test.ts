@@ -230,7 +230,7 @@ test("a scene that needs the left-out rule fails with the rule back in", () => {
   const scenario = scenarioIn(
     puzzleText(`without up-to-date-log; allow wake; ${scene}; ${unreachableWinCondition}`),
   );
-  const failures = new Game(scenario, { ignoring: [] }).sceneFailures;
+  const failures = new Game(scenario, { ignoring: [] }).setupFailures;
   assert.deepEqual(
     failures.map((each) => `${each.line} ${each.text}`),
     ["8 n1 does not win"],

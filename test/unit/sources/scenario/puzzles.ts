@@ -25,7 +25,7 @@ export function scenarioIn(whole: string): Scenario {
 /** The game of a puzzle after these moves, all of which must be possible. */
 export function gameAfter(puzzle: string, moves = "", options: GameOptions = {}): Game {
   const game = new Game(scenarioIn(puzzleText(puzzle)), options);
-  assert.deepEqual(game.sceneFailures, []);
+  assert.deepEqual(game.setupFailures, []);
   for (const move of linesOf(moves)) assert.equal(game.play(move), undefined, move);
   return game;
 }

@@ -34,7 +34,7 @@ const paths = [...read("panel.css").matchAll(/^@import "(.+)";$/gm)]
 
 /** Style sheets that only the page needs: a picture has none of their elements. */
 const left =
-  /\/(?:page|stage|status|diagnosis|toolbar|beats|scene|events|inspector|program|failed|closed|browser)\.css$/;
+  /\/(?:page|stage|status|diagnosis|toolbar|beats|sketch|events|inspector|program|failed|closed|browser)\.css$/;
 /** Selectors that apply only with a pointer, a keyboard or another theme. */
 const unseen =
   /:hover|:focus|::|\[|^body|^:root|^svg$|\.section|\.stage|\.scroll|\.group-bar|\.timeline-(?:flag|note|live)/;

@@ -8,10 +8,10 @@ import type { BeatPicture } from "../../protocol/beat-picture.ts";
 import type { PanelCommand } from "../../protocol/commands.ts";
 import type { PanelPicture } from "../../protocol/protocol.ts";
 import { lessonParts } from "../../lesson-parts.ts";
-import { sceneScreenReaderLines } from "../scene-labels.ts";
+import { sketchScreenReaderLines } from "../sketch-labels.ts";
 import { guessText, renderBeatCaption } from "./beat-caption.ts";
 import { endPage } from "./end-page.ts";
-import { SceneView } from "./scene-view.ts";
+import { SketchView } from "./sketch-view.ts";
 
 /**
  * The player of the tour and of lessons: the chapters, the large sentence, and the buttons. The picture between
@@ -22,7 +22,7 @@ export class BeatView {
   /** Takes the place of the panel. */
   readonly main = element("main", "beat-main");
   readonly foot = element("section", "beat-foot");
-  readonly #scene: SceneView;
+  readonly #sketch: SketchView;
   readonly #end = element("div", "beat-end");
   readonly #heading = element("h1", "visually-hidden");
   readonly #shown = element("div", "beat-shown");
@@ -35,9 +35,9 @@ export class BeatView {
   constructor(send: Send, changed: () => void, toggleDetails: () => void) {
     this.#toggleDetails = toggleDetails;
     this.#send = send;
-    this.#scene = new SceneView(send, changed);
+    this.#sketch = new SketchView(send, changed);
     this.#spoken.role = "status";
-    this.main.append(this.#heading, this.#scene.element, this.#end);
+    this.main.append(this.#heading, this.#sketch.element, this.#end);
     this.foot.append(this.#shown, this.#spoken);
     this.foot.tabIndex = -1;
     for (const part of [this.head, this.main, this.foot]) part.hidden = true;
@@ -53,15 +53,15 @@ export class BeatView {
   draw(model: PanelModel, time: number): void {
     const { picture, showsDetails } = model;
     const beat = picture?.beat ?? null;
-    const { scene = null, end = null } = beat ?? {};
+    const { sketch = null, end = null } = beat ?? {};
     const hadFocus = [this.main, this.foot].some((part) => part.contains(document.activeElement));
-    setHidden(this.main, scene === null && end === null);
-    setHidden(this.#scene.element, end !== null);
+    setHidden(this.main, sketch === null && end === null);
+    setHidden(this.#sketch.element, end !== null);
     setHidden(this.#end, end === null);
     setHidden(this.foot, beat === null);
     setHidden(this.head, beat === null || !hasHead(beat));
     if (picture === null || beat === null) return;
-    if (end === null) this.#scene.draw(model, time);
+    if (end === null) this.#sketch.draw(model, time);
     this.#drawCaption(beat, picture, showsDetails);
     // A choice or a part of the picture has gone with its beat. The keys must still reach the page.
     if (hadFocus && document.activeElement === document.body)
@@ -69,11 +69,11 @@ export class BeatView {
   }
 
   drawMessages(model: PanelModel, time: number): void {
-    this.#scene.drawMessages(model, time);
+    this.#sketch.drawMessages(model, time);
   }
 
   #drawCaption(beat: BeatPicture, picture: PanelPicture, showsDetails: boolean): void {
-    const key = JSON.stringify({ ...beat, scene: beat.scene !== null, showsDetails });
+    const key = JSON.stringify({ ...beat, sketch: beat.sketch !== null, showsDetails });
     if (key === this.#drawn) return;
     this.#drawn = key;
     const { about } = picture.source;
@@ -98,7 +98,9 @@ export class BeatView {
   /** A screen reader gets the sentence, and what has changed in the picture since the last beat. */
   #speak(beat: BeatPicture, picture: PanelPicture): void {
     const lines =
-      beat.scene === null || beat.end !== null ? [] : sceneScreenReaderLines(beat.scene, picture);
+      beat.sketch === null || beat.end !== null
+        ? []
+        : sketchScreenReaderLines(beat.sketch, picture);
     const changedLines = lines
       .filter((line) => !this.#lines.includes(line))
       .map((line) => `${line}.`);
@@ -171,9 +173,9 @@ export class BeatView {
   }
 
   /** The button that leads from a picture to the whole panel. */
-  #wayToPanel({ of, scene, end }: BeatPicture, showsDetails: boolean) {
+  #wayToPanel({ of, sketch, end }: BeatPicture, showsDetails: boolean) {
     if (end !== null) return nothing;
-    if (scene !== null) {
+    if (sketch !== null) {
       return html`<button
         class="link-button beat-try"
         title="Opens this moment on the whole panel (H)"
@@ -199,8 +201,8 @@ export class BeatView {
 }
 
 /** A lesson on the panel has its title and its way out in the panel's own head. */
-function hasHead({ of, scene, chapters }: BeatPicture): boolean {
-  return of === "lesson" ? scene !== null || chapters.length > 0 : of !== "door";
+function hasHead({ of, sketch, chapters }: BeatPicture): boolean {
+  return of === "lesson" ? sketch !== null || chapters.length > 0 : of !== "door";
 }
 
 /** A button keeps the keys that press it, and a text that is too long keeps those that scroll it. */

@@ -29,7 +29,7 @@ const maxNodesWithStopped = 5;
 const shifts = [0, 0.1, -0.1, 0.2, -0.2, 0.3, -0.3, 0.4, 0.5, -0.4, 0.6];
 
 /** All that stands still around the messages. */
-export interface FlightScene {
+export interface FlightContext {
   readonly layout: RingLayout;
   readonly cuts: PartitionLayout["cuts"];
   /** The texts on the ring. */
@@ -57,10 +57,10 @@ export class FlightLayer {
   draw(
     picture: PanelPicture,
     selection: Selection | null,
-    scene: FlightScene,
+    context: FlightContext,
     time: number,
   ): ReadonlyMap<FlightPicture, Box> {
-    const { layout, badges } = scene;
+    const { layout, badges } = context;
     const { cutLinks, clock } = picture;
     if (layout !== this.#routed?.layout || cutLinks !== this.#routed.cutLinks) {
       this.#routes = new Map();
@@ -69,32 +69,32 @@ export class FlightLayer {
     const isStepped = isMotionReduced();
     const fadeMillis = lostMessageFadeMillis(picture.source, picture.timing);
     const selected = selection?.kind === "message" ? selection.id : null;
-    const showsStopped = scene.cuts.length === 0 || layout.positions.size <= maxNodesWithStopped;
+    const showsStopped = context.cuts.length === 0 || layout.positions.size <= maxNodesWithStopped;
     const flights = picture.flights
       .slice(-maxFlights)
       .filter(({ from, to }) => layout.positions.has(from) && layout.positions.has(to))
       .filter((flight) => messagePosition(flight, time, fadeMillis) !== null)
-      .filter((flight) => showsStopped || this.#route(flight, picture, scene).cutAt === null);
-    const nameOf = this.#nameLookup(flights, picture, scene, time);
+      .filter((flight) => showsStopped || this.#route(flight, picture, context).cutAt === null);
+    const nameOf = this.#nameLookup(flights, picture, context, time);
     const isStill = isStepped || !clock.runs;
-    const taken = [...scene.texts, ...nodeBoxes(layout, 0)];
+    const taken = [...context.texts, ...nodeBoxes(layout, 0)];
     const shared = { isStepped, hasTip: !clock.runs, badges, picture, fadeMillis };
     // Names that are shown get their room first, and dots last. Of two new names, one that can arrive comes first.
     const rankOf = (flight: FlightPicture) =>
       nameOf(flight) === "" ? 2 : !isStill && this.isNamed(flight) ? 0 : 1;
-    const isStopped = (flight: FlightPicture) => this.#cannotArrive(flight, picture, scene);
+    const isStopped = (flight: FlightPicture) => this.#cannotArrive(flight, picture, context);
     // At full speed, dots would cover the names, and replies would only double them. At a cut, they would pile up.
     const isHurried = clock.runs && clock.speed >= 1;
     const newest = new Map(flights.map((flight) => [`${flight.from} ${flight.to}`, flight]));
     const isPiled = (flight: FlightPicture) =>
-      this.#route(flight, picture, scene).cutAt !== null &&
+      this.#route(flight, picture, context).cutAt !== null &&
       newest.get(`${flight.from} ${flight.to}`) !== flight;
     const linkOf = ({ from, to }: LinkEnds) => [from, to].toSorted().join();
     const busyLinks = new Set(flights.filter((flight) => nameOf(flight) !== "").map(linkOf));
     const isInTheWay = (flight: FlightPicture) =>
       flight.kind === "AppendEntriesReply" || busyLinks.has(linkOf(flight));
     const isNoise = (flight: FlightPicture) =>
-      !scene.showsDetails &&
+      !context.showsDetails &&
       nameOf(flight) === "" &&
       flight.id !== selected &&
       ((isHurried && isInTheWay(flight)) || isPiled(flight));
@@ -105,7 +105,7 @@ export class FlightLayer {
           rankOf(one) - rankOf(other) || Number(isStopped(one)) - Number(isStopped(other)),
       )
       .flatMap((flight) => {
-        const route = this.#route(flight, picture, scene);
+        const route = this.#route(flight, picture, context);
         const wanted = {
           ...shared,
           ...route,
@@ -130,10 +130,10 @@ export class FlightLayer {
   #nameLookup(
     flights: readonly FlightPicture[],
     picture: PanelPicture,
-    scene: FlightScene,
+    context: FlightContext,
     time: number,
   ): (flight: FlightPicture) => string {
-    const { layout } = scene;
+    const { layout } = context;
     const seen = new Set<string>();
     const names = new Map<FlightPicture, string>();
     for (const flight of layout.kind === "full" ? flights : []) {
@@ -144,20 +144,20 @@ export class FlightLayer {
       // If it cannot arrive, only the user's entry and a request for a vote are worth a name.
       const isWorthName =
         flight.kind === "RequestVote" || (flight.entry !== undefined && name !== "no-op");
-      if (!isWorthName && this.#cannotArrive(flight, picture, scene)) continue;
+      if (!isWorthName && this.#cannotArrive(flight, picture, context)) continue;
       seen.add(key);
       names.set(flight, name);
     }
     return (flight) => names.get(flight) ?? "";
   }
 
-  #cannotArrive(flight: FlightPicture, picture: PanelPicture, scene: FlightScene): boolean {
+  #cannotArrive(flight: FlightPicture, picture: PanelPicture, context: FlightContext): boolean {
     const isToDown = picture.nodes.some(({ id, life }) => id === flight.to && life !== "running");
-    return isToDown || this.#route(flight, picture, scene).cutAt !== null;
+    return isToDown || this.#route(flight, picture, context).cutAt !== null;
   }
 
   /** The way of a message. It stays the same until the layout or the cuts change. */
-  #route(ends: LinkEnds, picture: PanelPicture, { layout, cuts }: FlightScene): Route {
+  #route(ends: LinkEnds, picture: PanelPicture, { layout, cuts }: FlightContext): Route {
     const key = `${ends.from} ${ends.to}`;
     let route = this.#routes.get(key);
     if (route === undefined) {

@@ -192,8 +192,8 @@ export class RingView implements View {
     if (picture === null) return;
     const focused = focusedFlight();
     const [texts, badges] = [this.#texts, this.#badges];
-    const scene = { layout, cuts: this.#partition.cuts, texts, badges, showsDetails };
-    const boxes = this.#flights.draw(picture, selection, scene, time);
+    const flightContext = { layout, cuts: this.#partition.cuts, texts, badges, showsDetails };
+    const boxes = this.#flights.draw(picture, selection, flightContext, time);
     // If a message with the focus has arrived, its receiver gets the focus.
     if (focused?.isConnected === false) {
       this.#nodes.get(focused.dataset["to"] ?? "")?.focus();

@@ -3,7 +3,7 @@ import type { Beat } from "../../../../run/index.ts";
 import type { BeatPicture, ReaderGuess } from "../../../panel/index.ts";
 import { replaceIdsWithNames, type FormatContext } from "../../../wording/sentences/index.ts";
 import type { Playhead } from "../playhead.ts";
-import { SceneBuilder } from "./scene-builder.ts";
+import { SketchBuilder } from "./sketch-builder.ts";
 
 /** A link keeps the time to a tenth of a millisecond, and must still open at its beat. */
 const sameTimeMillis = 0.11;
@@ -30,7 +30,7 @@ export class BeatPlayer {
   #passed = 0;
   /** Tells beats at the same moment apart. */
   #currentIndex = -1;
-  #scenes: SceneBuilder | undefined;
+  #sketches: SketchBuilder | undefined;
 
   constructor({ all, history, playhead, format }: BeatPlayerOptions) {
     this.#beats = all;
@@ -140,15 +140,15 @@ export class BeatPlayer {
       }),
       guess: this.#openGuess(),
       chapters: chaptersOf(this.#beats),
-      scene: shown.drawn === undefined ? null : this.#scene(isThere ? at : at + 1),
+      sketch: shown.drawn === undefined ? null : this.#sketch(isThere ? at : at + 1),
       end: null,
     };
   }
 
-  #scene(beat: number): BeatPicture["scene"] {
-    this.#scenes ??= new SceneBuilder(this.#beats, this.#history);
+  #sketch(beat: number): BeatPicture["sketch"] {
+    this.#sketches ??= new SketchBuilder(this.#beats, this.#history);
     const { seq, time } = this.#playhead;
-    return this.#scenes.at(Math.min(beat, this.#beats.length - 1), { seq, time }, this.isThere);
+    return this.#sketches.at(Math.min(beat, this.#beats.length - 1), { seq, time }, this.isThere);
   }
 
   /** The guess from its question up to its answer. The answer is told only at its own beat. */

@@ -65,7 +65,7 @@ function look(body: Element): BeatLook {
     (words) => words.scrollHeight > words.clientHeight + 1,
   );
   const parts = all(
-    ".scene :is(.node-outline, .scene-label, .cell-box, .scene-client rect, .scene-message > rect)",
+    ".sketch :is(.node-outline, .sketch-label, .cell-box, .sketch-client rect, .sketch-message > rect)",
   ).filter((part) => boxOf(part).width > 0);
   return {
     buttons: JSON.stringify([frame, ...buttons].map(boxOf)),
@@ -86,10 +86,10 @@ function look(body: Element): BeatLook {
         .filter((part) => !isInside(part, window))
         .map((part) => `${nameOf(part)} is outside`),
     ],
-    shortened: all(".scene text").flatMap(({ textContent }) => textContent?.match(/.+…/) ?? []),
+    shortened: all(".sketch text").flatMap(({ textContent }) => textContent?.match(/.+…/) ?? []),
     sentence: sentences[0]?.textContent?.trim() ?? "",
     spoken: all(".beat-foot [role=status]")[0]?.textContent ?? "",
-    nodes: all(".scene [data-node] > [aria-label]").map(({ ariaLabel }) => ariaLabel ?? ""),
-    pointers: all(".scene-pointer").length,
+    nodes: all(".sketch [data-node] > [aria-label]").map(({ ariaLabel }) => ariaLabel ?? ""),
+    pointers: all(".sketch-pointer").length,
   };
 }

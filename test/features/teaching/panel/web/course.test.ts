@@ -267,7 +267,7 @@ test("a lesson and the tour count at their ends, and a dropped scenario plays, o
   await panel.getByRole("button", { name: "Practise with Questions and Puzzles" }).click();
   await page.getByRole("button", { name: "Replication 1 of 7" }).waitFor();
   await page.getByRole("button", { name: "The guided tour, lesson, not watched" }).click();
-  await panel.locator(".scene").waitFor();
+  await panel.locator(".sketch").waitFor();
   await pressUntil(tab, "ArrowRight", ".end-page");
   await page.getByRole("button", { name: "Practice", exact: true }).click();
   await page.getByRole("button", { name: "The guided tour, lesson, watched" }).waitFor();

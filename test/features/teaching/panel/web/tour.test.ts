@@ -39,11 +39,11 @@ async function openAt(at: number, context: TestContext): Promise<Tab> {
 
 /** Clicks where the pointer points, or guesses wrong, which gives the longer texts. Else presses a key. */
 async function act({ page, panel }: Tab, at: number, { pointers }: BeatLook): Promise<string> {
-  const { choices, scene } = beats[at] ?? assert.fail();
+  const { choices, sketch } = beats[at] ?? assert.fail();
   const answer = beats.slice(at + 1).find(({ guess }) => guess?.answer != null)?.guess?.answer;
   const wrong = choices.find(({ text }) => text !== answer);
   if (wrong?.node != null) {
-    await panel.locator(`.scene [data-node="${wrong.node}"] [role=button]`).click();
+    await panel.locator(`.sketch [data-node="${wrong.node}"] [role=button]`).click();
     return "guessed node";
   }
   if (wrong !== undefined) {
@@ -51,9 +51,9 @@ async function act({ page, panel }: Tab, at: number, { pointers }: BeatLook): Pr
     return "choice";
   }
   if (pointers === 0) return page.keyboard.press("ArrowRight").then(() => "key");
-  const { x, y } = (await panel.locator(".scene-pointer").boundingBox()) ?? assert.fail();
+  const { x, y } = (await panel.locator(".sketch-pointer").boundingBox()) ?? assert.fail();
   await page.mouse.click(x - 1, y - 1);
-  return scene?.invited?.kind ?? "nothing";
+  return sketch?.invited?.kind ?? "nothing";
 }
 
 test("a reader walks through the whole tour, on a laptop and on a phone", async (context) => {
@@ -112,7 +112,9 @@ test("a reader walks through the whole tour, on a laptop and on a phone", async 
     assert.deepEqual(new Set(walk.flatMap(({ shortened }) => shortened)), new Set());
   });
   await context.test("a beat has a pointer if it asks for a click, and only then", () => {
-    const wrong = beats.filter(({ scene }, at) => walk[at]?.pointers !== (scene?.invited ? 1 : 0));
+    const wrong = beats.filter(
+      ({ sketch }, at) => walk[at]?.pointers !== (sketch?.invited ? 1 : 0),
+    );
     assert.deepEqual(
       wrong.map(({ text }) => text),
       [],
@@ -184,7 +186,7 @@ test("keys, chapters and Try it yourself lead through the tour", async (context)
   await panel.locator(".ring .is-down").first().waitFor();
   assert(await panel.locator(".beat-foot").isHidden());
   await panel.getByRole("button", { name: "Back to the Tour" }).click();
-  await panel.locator(".scene").waitFor();
+  await panel.locator(".sketch").waitFor();
   await waitForBeatStatus(tab, atBeat(first + 1));
   const { sentence, nodes } = await beatLook(tab);
   assert.deepEqual([sentence, nodes], [before.sentence, before.nodes]);

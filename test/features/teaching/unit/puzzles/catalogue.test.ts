@@ -132,7 +132,7 @@ for (const id of puzzleIds) {
   test(`${id} is not won with its rule back in, and the film stops where the rule acts`, async () => {
     const game = new Game(level, { ignoring: [] });
     for (const line of solution) game.play(line);
-    assert.deepEqual([game.sceneFailures, game.isWon, game.findings], [[], false, []]);
+    assert.deepEqual([game.setupFailures, game.isWon, game.findings], [[], false, []]);
     const [moves, marked, instead, ending] = stop;
     const rule = rules.find((each) => each.id === level.ignoring[0]);
     const film = await attemptAfter(level, solution).ruleRestoredFilm();

@@ -21,12 +21,12 @@ test("the sentence of the landing page follows what the visitor does to the clus
   const led = seenAfter(2000);
   const first = leader();
   assert.match(led.text, /Click the leader/);
-  assert.deepEqual(led.scene?.invited, { kind: "node", id: first });
-  assert(led.scene.messages.some(({ text }) => text === ""));
+  assert.deepEqual(led.sketch?.invited, { kind: "node", id: first });
+  assert(led.sketch.messages.some(({ text }) => text === ""));
 
   const gone = seenAfter(0, { kind: "crash", node: first });
   assert.match(gone.text, /^The leader is gone/);
-  assert(gone.scene?.parts.includes("timers"));
+  assert(gone.sketch?.parts.includes("timers"));
   assert.match(seenAfter(2000).text, new RegExp(`^node${leader().slice(1)} leads`));
   assert.match(seenAfter(0, { kind: "crash", node: leader() }).text, /^Without a majority/);
 });

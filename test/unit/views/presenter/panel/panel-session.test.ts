@@ -621,7 +621,7 @@ test("the stop of a tour is sent when it changes", () => {
     choices: [],
     guess: null,
     chapters: [],
-    scene: null,
+    sketch: null,
     end: null,
   };
   assert.deepEqual(changeOf(session), { beat: stop });

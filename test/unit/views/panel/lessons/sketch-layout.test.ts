@@ -2,20 +2,20 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import {
   partitionLineBetween,
-  sceneLayout,
-  sceneSizes,
-  type ScenePosition,
-} from "../../../../../src/views/panel/lessons/scene-layout.ts";
+  sketchLayout,
+  sketchSizes,
+  type SketchPosition,
+} from "../../../../../src/views/panel/lessons/sketch-layout.ts";
 
 const ratios = [0.4, 0.7, 1, 1.14, 1.15, 1.6, 2.4, 4];
 
 /** The boxes of the nodes, of their full logs, and of the clients, as left, top, right and bottom. */
 function boxesOf(nodes: number, clients: number, ratio: number) {
-  const layout = sceneLayout(nodes, clients, ratio);
-  const { radius, log, cell } = sceneSizes;
+  const layout = sketchLayout(nodes, clients, ratio);
+  const { radius, log, cell } = sketchSizes;
   const box = (x: number, y: number, width: number, height: number) =>
     [x - width / 2, y - height / 2, x + width / 2, y + height / 2] as const;
-  const ofNode = ({ x, y, side }: ScenePosition) => [
+  const ofNode = ({ x, y, side }: SketchPosition) => [
     box(x, y, 2 * radius, 2 * radius),
     box(x, y + side * log, layout.cells * cell.width, cell.height),
   ];
@@ -48,14 +48,14 @@ test("in any room, a line can cut off the first of three nodes, and the first tw
       [3, 1],
       [5, 2],
     ] as const) {
-      const { nodes } = sceneLayout(size, 1, ratio);
+      const { nodes } = sketchLayout(size, 1, ratio);
       assert.notEqual(partitionLineBetween(nodes.slice(0, apart), nodes.slice(apart)), undefined);
     }
   }
 });
 
 test("no line is drawn between groups that are mixed", () => {
-  const { nodes } = sceneLayout(5, 2, 2);
+  const { nodes } = sketchLayout(5, 2, 2);
   const [even, odd] = [0, 1].map((rest) => nodes.filter((_, at) => at % 2 === rest));
   assert.equal(partitionLineBetween(even ?? [], odd ?? []), undefined);
 });

@@ -3,13 +3,13 @@ import { termColour } from "../../../frame/view/index.ts";
 import { fonts } from "../../drawing/fonts.ts";
 import { lostMessageBar } from "../../drawing/view/shapes.ts";
 import { cutToFit, textWidth } from "../../drawing/view/text-size.ts";
-import type { SceneMessage } from "../../protocol/beat-picture.ts";
+import type { SketchMessage } from "../../protocol/beat-picture.ts";
 import { messagePosition } from "../../ring/message-position.ts";
 import type { Point } from "../../ring/ring-layout.ts";
-import { sceneSizes, type partitionLineBetween } from "../scene-layout.ts";
-import { sceneEntryView, sceneEntryWidth } from "./scene-entry.ts";
+import { sketchSizes, type partitionLineBetween } from "../sketch-layout.ts";
+import { sketchEntryView, sketchEntryWidth } from "./sketch-entry.ts";
 
-export interface SceneMessageContext {
+export interface SketchMessageContext {
   readonly positions: ReadonlyMap<string, Point>;
   readonly wall: ReturnType<typeof partitionLineBetween>;
   /** The term whose colour stands for this one. */
@@ -20,20 +20,20 @@ export interface SceneMessageContext {
 const fadeMillis = 4;
 
 /** The messages of the simple picture: a heartbeat and an entry as on the panel, and any other as a pill with its text. */
-export function sceneMessagesView(
-  messages: readonly SceneMessage[],
+export function sketchMessagesView(
+  messages: readonly SketchMessage[],
   time: number,
-  scene: SceneMessageContext,
+  sketch: SketchMessageContext,
 ) {
   const placed = messages.flatMap((message) => {
-    const route = routeOf(message, scene);
+    const route = routeOf(message, sketch);
     const position =
       route &&
       messagePosition(message, time, message.text === "" ? fadeMillis : Infinity, route.cutAt);
     return route && position ? [{ message, route, position }] : [];
   });
   // A leader repeats an entry until it is confirmed. The first copy stands for all.
-  const keyOf = ({ from, to, text, key }: SceneMessage) =>
+  const keyOf = ({ from, to, text, key }: SketchMessage) =>
     text === "" ? key : `${from} ${to} ${text}`;
   return placed
     .filter(
@@ -48,22 +48,22 @@ export function sceneMessagesView(
       const [ahead, aside] = [part * length, meets ? 20 : 0];
       const x = start.x + along.x * ahead - along.y * aside;
       const y = start.y + along.y * ahead + along.x * aside;
-      const colour = message.term === 0 ? "var(--fg)" : termColour(scene.colourOf(message.term));
-      return svg`<g class="scene-message ${isLost ? "is-lost" : ""}" .style=${`--term: ${colour}`}
+      const colour = message.term === 0 ? "var(--fg)" : termColour(sketch.colourOf(message.term));
+      return svg`<g class="sketch-message ${isLost ? "is-lost" : ""}" .style=${`--term: ${colour}`}
         transform=${`translate(${x.toFixed(1)} ${y.toFixed(1)})`} opacity=${strength.toFixed(1)}>
-        ${bodyView(message, route, scene)} ${message.text === "" ? nothing : tipView(route, isLost)}
+        ${bodyView(message, route, sketch)} ${message.text === "" ? nothing : tipView(route, isLost)}
       </g>`;
     });
 }
 
 function bodyView(
-  { kind, term }: SceneMessage,
+  { kind, term }: SketchMessage,
   { text, half }: Route,
-  { colourOf }: SceneMessageContext,
+  { colourOf }: SketchMessageContext,
 ): TemplateResult {
   if (text === "") return svg`<circle class="flight-shape" r="7" />`;
   if (kind === "AppendEntries")
-    return sceneEntryView({ kind: "uncommitted", term: colourOf(term), command: text }, 2 * half);
+    return sketchEntryView({ kind: "uncommitted", term: colourOf(term), command: text }, 2 * half);
   return svg`<g class=${kind === "RequestVote" ? "pill is-request" : "pill"}>
     <rect x=${-half} y="-17" width=${2 * half} height="34" rx="17" /><text y="6.5">${text}</text>
   </g>`;
@@ -74,25 +74,25 @@ function tipView({ reach, along }: Route, isLost: boolean): TemplateResult {
   const degrees = Math.round((Math.atan2(along.y, along.x) * 180) / Math.PI);
   const ahead = `translate(${along.x * (reach + 12)} ${along.y * (reach + 12)}) rotate(${degrees})`;
   return isLost
-    ? svg`<path class="scene-loss" d=${lostMessageBar(14)} transform=${ahead} />`
+    ? svg`<path class="sketch-loss" d=${lostMessageBar(14)} transform=${ahead} />`
     : svg`<path d="M-5 -7l11 7l-11 7z" transform=${ahead} />`;
 }
 
 type Route = NonNullable<ReturnType<typeof routeOf>>;
 
 /** The part of the link on which the message covers neither of its ends, and where a wall stops it. */
-function routeOf(message: SceneMessage, { positions, wall }: SceneMessageContext) {
+function routeOf(message: SketchMessage, { positions, wall }: SketchMessageContext) {
   const [from, to] = [positions.get(message.from), positions.get(message.to)];
   if (from === undefined || to === undefined) return undefined;
-  const text = cutToFit(message.text, 100, fonts.scene);
+  const text = cutToFit(message.text, 100, fonts.sketch);
   const width =
-    message.kind === "AppendEntries" ? sceneEntryWidth(text) : textWidth(text, fonts.scene) + 26;
+    message.kind === "AppendEntries" ? sketchEntryWidth(text) : textWidth(text, fonts.sketch) + 26;
   const half = text === "" ? 8 : Math.max(24, width / 2);
   const distance = Math.hypot(to.x - from.x, to.y - from.y);
   const along = { x: (to.x - from.x) / distance, y: (to.y - from.y) / distance };
   const reach =
     text === "" ? half : Math.min(half / Math.abs(along.x), 19 / Math.abs(along.y), half);
-  const skipped = sceneSizes.radius + reach + (text === "" ? 0 : 14);
+  const skipped = sketchSizes.radius + reach + (text === "" ? 0 : 14);
   const start = { x: from.x + along.x * skipped, y: from.y + along.y * skipped };
   const length = Math.max(1, distance - 2 * skipped);
   const toWall = wall && (wall.at - start[wall.axis]) / along[wall.axis] - 2 * reach;

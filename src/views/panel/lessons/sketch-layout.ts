@@ -1,19 +1,19 @@
 import type { Point } from "../ring/ring-layout.ts";
 
 /** The sizes of the simple picture, in its own units. It is scaled as a whole. */
-export const sceneSizes = { radius: 50, label: 84, log: 119, cell: { width: 88, height: 34 } };
+export const sketchSizes = { radius: 50, label: 84, log: 119, cell: { width: 88, height: 34 } };
 
-export interface ScenePosition extends Point {
+export interface SketchPosition extends Point {
   /** Its name and its log lie above it (-1) or below it (1), where no link crosses them. */
   readonly side: -1 | 1;
 }
 
-export interface SceneLayout {
+export interface SketchLayout {
   readonly width: number;
   readonly height: number;
   /** In the order of the members. */
-  readonly nodes: readonly ScenePosition[];
-  readonly clients: readonly ScenePosition[];
+  readonly nodes: readonly SketchPosition[];
+  readonly clients: readonly SketchPosition[];
   /** So many entries of a log fit. */
   readonly cells: number;
 }
@@ -26,12 +26,12 @@ const minHeight = 520;
  * Where up to five nodes and two clients stand, in a room with this ratio of width to height. The positions do not
  * depend on what happens, so nothing but the messages ever moves. Three nodes stand as in the panel's ring.
  */
-export function sceneLayout(nodes: number, clients: number, ratio: number): SceneLayout {
+export function sketchLayout(nodes: number, clients: number, ratio: number): SketchLayout {
   if (nodes > 3) return ratio < 1.15 ? fiveUpright() : fiveAcross(ratio);
   const width = within(ratio * minHeight, 570, 1000);
   const height = within(width / ratio, minHeight, 720);
   if (nodes === 1) {
-    const at = (part: number): ScenePosition => ({ x: width * part, y: height / 2, side: -1 });
+    const at = (part: number): SketchPosition => ({ x: width * part, y: height / 2, side: -1 });
     return {
       width,
       height,
@@ -43,8 +43,8 @@ export function sceneLayout(nodes: number, clients: number, ratio: number): Scen
   const spread = Math.min(250, width / 2 - 134);
   const middle = width / 2;
   const clientX = Math.max(48, middle - spread - 140);
-  const top = (x: number): ScenePosition => ({ x, y: margin, side: -1 });
-  const bottom = (x: number): ScenePosition => ({ x, y: height - margin, side: 1 });
+  const top = (x: number): SketchPosition => ({ x, y: margin, side: -1 });
+  const bottom = (x: number): SketchPosition => ({ x, y: height - margin, side: 1 });
   return {
     width,
     height,
@@ -60,10 +60,10 @@ export function sceneLayout(nodes: number, clients: number, ratio: number): Scen
 }
 
 /** The first two nodes stand apart from the others, so that a straight line can cut them off. */
-function fiveAcross(ratio: number): SceneLayout {
+function fiveAcross(ratio: number): SketchLayout {
   const width = within(ratio * minHeight, 940, 1200);
-  const top = (part: number): ScenePosition => ({ x: width * part, y: margin, side: -1 });
-  const bottom = (part: number): ScenePosition => ({
+  const top = (part: number): SketchPosition => ({ x: width * part, y: margin, side: -1 });
+  const bottom = (part: number): SketchPosition => ({
     x: width * part,
     y: minHeight - margin,
     side: 1,
@@ -77,9 +77,9 @@ function fiveAcross(ratio: number): SceneLayout {
   };
 }
 
-function fiveUpright(): SceneLayout {
-  const above = (x: number, y: number): ScenePosition => ({ x, y, side: -1 });
-  const below = (x: number, y: number): ScenePosition => ({ x, y, side: 1 });
+function fiveUpright(): SketchLayout {
+  const above = (x: number, y: number): SketchPosition => ({ x, y, side: -1 });
+  const below = (x: number, y: number): SketchPosition => ({ x, y, side: 1 });
   return {
     width: 560,
     height: 790,
@@ -104,7 +104,7 @@ export function partitionLineBetween(
       return { axis, at: (from + to) / 2, gap: to - from };
     }),
   );
-  return walls.find(({ gap }) => gap > 2.4 * sceneSizes.radius);
+  return walls.find(({ gap }) => gap > 2.4 * sketchSizes.radius);
 }
 
 function within(value: number, min: number, max: number): number {

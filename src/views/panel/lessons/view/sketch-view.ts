@@ -11,35 +11,35 @@ import { cutToFit } from "../../drawing/view/text-size.ts";
 import type { Send, View } from "../../drawing/view/view.ts";
 import type { PanelModel } from "../../model.ts";
 import type { PanelRequest } from "../../protocol/decode-request.ts";
-import type { BeatPicture, SceneClient, ScenePicture } from "../../protocol/beat-picture.ts";
+import type { BeatPicture, SketchClient, SketchPicture } from "../../protocol/beat-picture.ts";
 import type { NodePicture, PanelPicture } from "../../protocol/protocol.ts";
 import {
   partitionLineBetween,
-  sceneLayout,
-  sceneSizes,
-  type SceneLayout,
-  type ScenePosition,
-} from "../scene-layout.ts";
-import { formatClientState, formatSceneNode } from "../scene-labels.ts";
-import { sceneEntryView } from "./scene-entry.ts";
-import { sceneMessagesView, type SceneMessageContext } from "./scene-messages.ts";
+  sketchLayout,
+  sketchSizes,
+  type SketchLayout,
+  type SketchPosition,
+} from "../sketch-layout.ts";
+import { formatClientState, formatSketchNode } from "../sketch-labels.ts";
+import { sketchEntryView } from "./sketch-entry.ts";
+import { sketchMessagesView, type SketchMessageContext } from "./sketch-messages.ts";
 
-interface Drawing extends SceneMessageContext {
+interface Drawing extends SketchMessageContext {
   readonly picture: PanelPicture;
   readonly beat: BeatPicture;
-  readonly scene: ScenePicture;
-  readonly layout: SceneLayout;
-  readonly positions: ReadonlyMap<string, ScenePosition>;
+  readonly sketch: SketchPicture;
+  readonly layout: SketchLayout;
+  readonly positions: ReadonlyMap<string, SketchPosition>;
   readonly send: Send;
 }
 
 const goOn: PanelRequest = { kind: "run", command: "tourNext" };
 
 /** The simple picture: clients, nodes and logs, with only the parts that the beat draws. */
-export class SceneView implements View {
-  readonly element = element("div", "scene");
+export class SketchView implements View {
+  readonly element = element("div", "sketch");
   /** The messages have a layer of their own, so that they move without the nodes being painted again. */
-  readonly #layers = { still: element("div"), messages: element("div", "scene-messages") };
+  readonly #layers = { still: element("div"), messages: element("div", "sketch-messages") };
   readonly #send: Send;
   #ratio = 2;
   #drawn: Drawing | undefined;
@@ -57,28 +57,28 @@ export class SceneView implements View {
   draw(model: PanelModel, time: number): void {
     const { picture } = model;
     const { beat = null } = picture ?? {};
-    if (picture === null || beat?.scene == null) return;
-    const { scene } = beat;
-    const layout = sceneLayout(picture.nodes.length, scene.clients.length, this.#ratio);
+    if (picture === null || beat?.sketch == null) return;
+    const { sketch } = beat;
+    const layout = sketchLayout(picture.nodes.length, sketch.clients.length, this.#ratio);
     const positions = new Map([
       ...seated(picture.nodes, layout.nodes),
-      ...seated(scene.clients, layout.clients),
+      ...seated(sketch.clients, layout.clients),
     ]);
-    const without = scene.invited?.kind === "cut" ? scene.invited.links : picture.facts.deadLinks;
+    const without = sketch.invited?.kind === "cut" ? sketch.invited.links : picture.facts.deadLinks;
     const ids = picture.members.map(({ id }) => id);
     const [one, other] = partitionSides(ids, without).map((nodes) =>
       nodes.flatMap((id) => positions.get(id) ?? []),
     );
     const wall = one && other && partitionLineBetween(one, other);
     const colourOf = (term: number) =>
-      scene.parts.includes("terms") ? term : scene.parts.includes("roles") ? 1 : 0;
-    const drawing = { picture, beat, scene, layout, positions, wall, colourOf, send: this.#send };
+      sketch.parts.includes("terms") ? term : sketch.parts.includes("roles") ? 1 : 0;
+    const drawing = { picture, beat, sketch, layout, positions, wall, colourOf, send: this.#send };
     this.#drawn = drawing;
     render(
       html`<svg viewBox=${viewBoxOf(layout)} role="group" aria-label="Cluster">
-        <path class="scene-links" d=${linksOf(drawing)} />
-        ${scene.marks.map((mark) => markView(mark, drawing))} ${wallView(drawing)}
-        ${scene.clients.map((client) => clientView(client, drawing))}
+        <path class="sketch-links" d=${linksOf(drawing)} />
+        ${sketch.marks.map((mark) => markView(mark, drawing))} ${wallView(drawing)}
+        ${sketch.clients.map((client) => clientView(client, drawing))}
         ${picture.nodes.map((node) => nodeView(node, drawing, time))}
       </svg>`,
       this.#layers.still,
@@ -89,7 +89,7 @@ export class SceneView implements View {
   /** Moves the messages, and leaves all else as it was drawn last. */
   drawMessages({ picture }: PanelModel, time: number): void {
     if (this.#drawn === undefined) return;
-    const messages = sceneMessagesView(picture?.beat?.scene?.messages ?? [], time, this.#drawn);
+    const messages = sketchMessagesView(picture?.beat?.sketch?.messages ?? [], time, this.#drawn);
     const viewBox = viewBoxOf(this.#drawn.layout);
     render(
       html`<svg viewBox=${viewBox} aria-hidden="true">${messages}</svg>`,
@@ -98,17 +98,17 @@ export class SceneView implements View {
   }
 }
 
-function seated(all: readonly { readonly id: string }[], positions: readonly ScenePosition[]) {
+function seated(all: readonly { readonly id: string }[], positions: readonly SketchPosition[]) {
   return all.flatMap(({ id }, at) =>
     positions[at] === undefined ? [] : [[id, positions[at]] as const],
   );
 }
 
-function viewBoxOf({ width, height }: SceneLayout): string {
+function viewBoxOf({ width, height }: SketchLayout): string {
   return `0 0 ${width} ${height}`;
 }
 
-function linksOf({ picture: { nodes, cutLinks }, scene, positions }: Drawing): string {
+function linksOf({ picture: { nodes, cutLinks }, sketch, positions }: Drawing): string {
   const isCut = (one: string, other: string) =>
     cutLinks.filter(
       ({ from, to }) => (from === one && to === other) || (from === other && to === one),
@@ -119,7 +119,7 @@ function linksOf({ picture: { nodes, cutLinks }, scene, positions }: Drawing): s
       .filter((other) => !isCut(one.id, other.id))
       .map((other) => [one.id, other.id]),
   );
-  return [...pairs, ...scene.clients.map(({ id, node }) => [id, node ?? id])]
+  return [...pairs, ...sketch.clients.map(({ id, node }) => [id, node ?? id])]
     .map((ends) => pathThrough(ends, positions))
     .join("");
 }
@@ -132,42 +132,42 @@ function pathThrough(ids: readonly string[], positions: Drawing["positions"]): s
 }
 
 /** The label stands between the first node of the group and the last. */
-function markView({ nodes, label }: ScenePicture["marks"][number], { positions }: Drawing) {
+function markView({ nodes, label }: SketchPicture["marks"][number], { positions }: Drawing) {
   const [first, last] = [positions.get(nodes[0] ?? ""), positions.get(nodes.at(-1) ?? "")];
   if (first === undefined || last === undefined) return nothing;
   const [x, y] = [(first.x + last.x) / 2, (first.y + last.y) / 2];
-  const below = first === last ? -first.side * sceneSizes.label : 0;
-  return svg`<path class="scene-mark" d=${`${pathThrough(nodes, positions)}Z`} />
-    <text class="scene-mark-label" x=${x} y=${y + below + 6}>${label}</text>`;
+  const below = first === last ? -first.side * sketchSizes.label : 0;
+  return svg`<path class="sketch-mark" d=${`${pathThrough(nodes, positions)}Z`} />
+    <text class="sketch-mark-label" x=${x} y=${y + below + 6}>${label}</text>`;
 }
 
-function wallView({ wall, layout: { width, height }, scene, picture, send }: Drawing) {
+function wallView({ wall, layout: { width, height }, sketch, picture, send }: Drawing) {
   if (wall === undefined) return nothing;
   const isUpright = wall.axis === "x";
   const d = isUpright ? `M${wall.at} 16V${height - 16}` : `M8 ${wall.at}H${width - 8}`;
   const middle = isUpright ? `${wall.at} ${height - 110}` : `${width * 0.7} ${wall.at}`;
-  const isInvited = scene.invited?.kind === "cut";
+  const isInvited = sketch.invited?.kind === "cut";
   const isCut = picture.cutLinks.length > 0;
   const label = isCut ? "Repair the network" : "Cut the network";
   return clickable(
     isInvited ? { request: goOn, label } : undefined,
     send,
-    svg`<path class="scene-wall-area" d=${d} />
-      <path class=${isCut ? "scene-wall cut-line" : "scene-wall"} d=${d} />
+    svg`<path class="sketch-wall-area" d=${d} />
+      <path class=${isCut ? "sketch-wall cut-line" : "sketch-wall"} d=${d} />
       ${isInvited ? svg`<g transform=${`translate(${middle}) translate(-26 -26)`}>${pointer}</g>` : nothing}`,
   );
 }
 
 /** The arrow of a mouse, at the lower right of what the reader is asked to click. */
-const pointer = svg`<path class="scene-pointer" d="M30 30v38l9.5-8.5 6.5 15 7-3-6.5-14.5h13z" />`;
+const pointer = svg`<path class="sketch-pointer" d="M30 30v38l9.5-8.5 6.5 15 7-3-6.5-14.5h13z" />`;
 
-function clientView(client: SceneClient, { positions, scene, send }: Drawing) {
+function clientView(client: SketchClient, { positions, sketch, send }: Drawing) {
   const position = positions.get(client.id);
   if (position === undefined || client.node === null) return nothing;
-  const isInvited = scene.invited?.kind === "client" && scene.invited.id === client.id;
+  const isInvited = sketch.invited?.kind === "client" && sketch.invited.id === client.id;
   const word = isInvited ? "" : formatClientState(client);
   const spoken = word === "" ? client.name : `${client.name}: ${word}`;
-  return svg`<g class="scene-client is-${client.state}" transform=${`translate(${position.x} ${position.y})`}>
+  return svg`<g class="sketch-client is-${client.state}" transform=${`translate(${position.x} ${position.y})`}>
     ${clickable(
       { request: isInvited ? goOn : undefined, label: spoken },
       send,
@@ -180,10 +180,10 @@ function clientView(client: SceneClient, { positions, scene, send }: Drawing) {
 }
 
 function nodeView(node: NodePicture, drawing: Drawing, time: number) {
-  const { picture, scene, positions, colourOf, send } = drawing;
+  const { picture, sketch, positions, colourOf, send } = drawing;
   const position = positions.get(node.id);
   if (position === undefined) return nothing;
-  const role = scene.parts.includes("roles") ? node.role : "follower";
+  const role = sketch.parts.includes("roles") ? node.role : "follower";
   // A leader keeps its crown until it steps down, because the reader must see two leaders at once.
   const look = {
     role,
@@ -191,16 +191,16 @@ function nodeView(node: NodePicture, drawing: Drawing, time: number) {
     isStale: false,
     term: colourOf(node.currentTerm),
   };
-  const { inside, term, label, spoken } = formatSceneNode(node, scene, picture);
-  const timer = scene.parts.includes("timers") ? drawnTimer(node, picture, time) : null;
+  const { inside, term, label, spoken } = formatSketchNode(node, sketch, picture);
+  const timer = sketch.parts.includes("timers") ? drawnTimer(node, picture, time) : null;
   const track = roleOutline(look, figureRadius, timerDistance);
-  const isInvited = scene.invited?.kind === "node" && scene.invited.id === node.id;
+  const isInvited = sketch.invited?.kind === "node" && sketch.invited.id === node.id;
   return svg`<g class=${nodeClasses(look) + (timer === null ? "" : " has-timer")} data-node=${node.id} .style=${`--term: ${termColour(look.term)}`}
     transform=${`translate(${position.x} ${position.y})`}>
     ${clickable(
       { request: clickOn(node, isInvited, drawing), label: spoken },
       send,
-      svg`<g transform=${`scale(${sceneSizes.radius / figureRadius})`}>
+      svg`<g transform=${`scale(${sketchSizes.radius / figureRadius})`}>
           ${nodeFigure(look, inside, term)}
           ${timer && timerLines(track.length, timer).map(([line, dashes]) => svg`<path class=${line} d=${track.d} stroke-dasharray=${dashes} />`)}
         </g>
@@ -222,27 +222,27 @@ function clickOn(
   return choice === -1 ? (isInvited ? goOn : undefined) : { kind: "predict", choice };
 }
 
-function labelView(text: string, { side }: ScenePosition): TemplateResult {
-  return svg`<text class="scene-label" aria-hidden="true" y=${side * sceneSizes.label + 6}>${cutToFit(text, 230, fonts.scene)}</text>`;
+function labelView(text: string, { side }: SketchPosition): TemplateResult {
+  return svg`<text class="sketch-label" aria-hidden="true" y=${side * sketchSizes.label + 6}>${cutToFit(text, 230, fonts.sketch)}</text>`;
 }
 
 /** A log is a row of slots, so that one entry looks like the start of a list. A long log shows its end. */
 function logView(
   { id }: NodePicture,
-  { side }: ScenePosition,
-  { scene, layout, colourOf }: Drawing,
+  { side }: SketchPosition,
+  { sketch, layout, colourOf }: Drawing,
 ) {
-  const all = scene.logs[id];
+  const all = sketch.logs[id];
   if (all === undefined) return nothing;
   const entries = all.slice(-layout.cells);
-  const { width } = sceneSizes.cell;
+  const { width } = sketchSizes.cell;
   return Array.from({ length: layout.cells }, (_, at) => {
     const { text = "", term = 0, isCommitted } = entries[at] ?? {};
     const x = (at - (layout.cells - 1) / 2) * width;
     const command = at === 0 && all.length > entries.length ? "…" : text;
     const kind = isCommitted === undefined ? "missing" : isCommitted ? "committed" : "uncommitted";
-    return svg`<g class="scene-entry" aria-hidden="true" transform=${`translate(${x} ${side * sceneSizes.log})`}>
-      ${sceneEntryView({ kind, term: colourOf(term), command })}
+    return svg`<g class="sketch-entry" aria-hidden="true" transform=${`translate(${x} ${side * sketchSizes.log})`}>
+      ${sketchEntryView({ kind, term: colourOf(term), command })}
     </g>`;
   });
 }

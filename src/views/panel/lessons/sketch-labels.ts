@@ -1,12 +1,12 @@
 import { unreachable } from "../../../raft/index.ts";
 import { nodeNameLookup, voteTallies } from "../cluster/node-status.ts";
 import type { NodePicture, PanelPicture } from "../protocol/protocol.ts";
-import type { SceneClient, ScenePicture } from "../protocol/beat-picture.ts";
+import type { SketchClient, SketchPicture } from "../protocol/beat-picture.ts";
 
 type Cluster = Pick<PanelPicture, "members" | "nodes" | "facts">;
 
 /** The texts of a node in the simple picture. They use no word before the picture draws its part. */
-export interface FormattedSceneNode {
+export interface FormattedSketchNode {
   readonly inside: string;
   readonly term: string;
   readonly label: string;
@@ -14,12 +14,12 @@ export interface FormattedSceneNode {
   readonly spoken: string;
 }
 
-export function formatSceneNode(
+export function formatSketchNode(
   node: NodePicture,
-  scene: ScenePicture,
+  sketch: SketchPicture,
   cluster: Cluster,
-): FormattedSceneNode {
-  const { parts, values, logs } = scene;
+): FormattedSketchNode {
+  const { parts, values, logs } = sketch;
   const [hasRoles, isUp] = [parts.includes("roles"), node.life === "running"];
   const name = hasRoles ? nodeNameLookup(cluster)(node.id) : "server";
   // A candidate counts its own vote only when it has saved it. The picture shows no disks.
@@ -51,7 +51,7 @@ function formatRole({ role, leaderId }: NodePicture): string {
 }
 
 /** What the screen of a client shows. */
-export function formatClientState({ state }: SceneClient): string {
+export function formatClientState({ state }: SketchClient): string {
   switch (state) {
     case "idle":
       return "";
@@ -67,12 +67,15 @@ export function formatClientState({ state }: SceneClient): string {
 }
 
 /** One line for each node, client and cut. A screen reader gets the lines that have changed since the last beat. */
-export function sceneScreenReaderLines(scene: ScenePicture, cluster: Cluster): readonly string[] {
+export function sketchScreenReaderLines(
+  sketch: SketchPicture,
+  cluster: Cluster,
+): readonly string[] {
   const nameOf = nodeNameLookup(cluster);
   const [side] = cluster.facts.sides;
   return [
-    ...cluster.nodes.map((node) => formatSceneNode(node, scene, cluster).spoken),
-    ...scene.clients.flatMap((client) =>
+    ...cluster.nodes.map((node) => formatSketchNode(node, sketch, cluster).spoken),
+    ...sketch.clients.flatMap((client) =>
       client.state === "idle" ? [] : `${client.name}: ${formatClientState(client)}`,
     ),
     ...(side === undefined

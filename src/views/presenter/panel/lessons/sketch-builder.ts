@@ -10,7 +10,7 @@ import {
   type NodeId,
 } from "../../../../raft/index.ts";
 import type { History, MessageJourney, Moment } from "../../../../run/history/index.ts";
-import type { Beat, SceneLayer } from "../../../../run/index.ts";
+import type { Beat, SketchLayer } from "../../../../run/index.ts";
 import {
   cutLinksAmong,
   leaderIn,
@@ -19,7 +19,7 @@ import {
   type NodeView,
   type TraceEvent,
 } from "../../../../trace/index.ts";
-import type { SceneClient, SceneMessage, ScenePicture } from "../../../panel/index.ts";
+import type { SketchClient, SketchMessage, SketchPicture } from "../../../panel/index.ts";
 import { commandText } from "../../../wording/sentences/index.ts";
 
 /** A simulated client reaches a node at once. The picture lets its messages take as long as those of the nodes. */
@@ -39,7 +39,7 @@ interface Call extends Position {
 }
 
 /** Computes the simple picture of a run that has ended. It shows commands, and no other entries. */
-export class SceneBuilder {
+export class SketchBuilder {
   readonly #beats: readonly Beat[];
   readonly #history: History;
   readonly #calls = new Map<string, Call>();
@@ -51,7 +51,7 @@ export class SceneBuilder {
   constructor(beats: readonly Beat[], history: History) {
     this.#beats = beats;
     this.#history = history;
-    // Earlier commands only set the scene.
+    // Earlier commands only set the sketch.
     const firstCall = beats.find(({ drawn }) => drawn?.includes("clients"))?.seq ?? Infinity;
     const unconfirmed = new Set<NodeId>();
     for (const event of history.events(history.start.seq, history.count)) {
@@ -70,7 +70,7 @@ export class SceneBuilder {
   }
 
   /** The picture at this beat, or on the way to it. */
-  at(beat: number, position: Position, isThere: boolean): ScenePicture {
+  at(beat: number, position: Position, isThere: boolean): SketchPicture {
     const { drawn: parts = [], marks = [], isInvitation } = this.#beats[beat] ?? {};
     const moment = this.#history.moment(position.seq);
     const nodes = [...moment.view.nodes.values()];
@@ -95,7 +95,7 @@ export class SceneBuilder {
       ),
       clients: hasClients ? this.#clients(position, leaderIn(moment.view)?.id) : [],
       messages: [
-        ...sceneMessages(this.#history, { ...position, since: since?.time ?? 0 }, textOf),
+        ...sketchMessages(this.#history, { ...position, since: since?.time ?? 0 }, textOf),
         ...(hasClients ? this.#clientMessages(position) : []),
       ],
       marks: isThere ? marks : [],
@@ -122,7 +122,7 @@ export class SceneBuilder {
   }
 
   /** What a click on the picture causes before the next beat. A cut counts only if nothing else happens. */
-  #invited(beat: number): ScenePicture["invited"] {
+  #invited(beat: number): SketchPicture["invited"] {
     const [from = 0, to = from] = [this.#beats[beat]?.seq, this.#beats[beat + 1]?.seq];
     const events = this.#history.events(from, to);
     for (const event of events) {
@@ -137,7 +137,7 @@ export class SceneBuilder {
     return { kind: "cut", links: cutLinksAmong([...view.nodes.values()], view) };
   }
 
-  #clients({ time }: Position, leader: NodeId | undefined): readonly SceneClient[] {
+  #clients({ time }: Position, leader: NodeId | undefined): readonly SketchClient[] {
     const all = [...this.#calls.values()];
     const names = [...new Set(all.map(({ client }) => client))].slice(0, maxClients);
     return (names.length === 0 ? [""] : names).map((name) => {
@@ -161,8 +161,8 @@ export class SceneBuilder {
     });
   }
 
-  #clientMessages({ time }: Position): readonly SceneMessage[] {
-    const messages = [...this.#calls].flatMap(([id, call]): readonly SceneMessage[] => {
+  #clientMessages({ time }: Position): readonly SketchMessage[] {
+    const messages = [...this.#calls].flatMap(([id, call]): readonly SketchMessage[] => {
       const [client, { node, end }] = [clientId(call.client), call];
       const trip = (key: string, sent: Millis) => ({
         key,
@@ -187,7 +187,7 @@ export class SceneBuilder {
 
   #textOf(
     { id, message, end }: MessageJourney,
-    parts: readonly SceneLayer[],
+    parts: readonly SketchLayer[],
     { seq, view }: Moment,
   ): string | undefined {
     if (message.kind === "AppendEntries" && parts.includes("clients")) {
@@ -201,10 +201,10 @@ export class SceneBuilder {
       if (commands.length > 0) return isNeedless ? undefined : this.#commandsText(commands);
     }
     if (this.#firstAckIds.has(id) && parts.includes("logs")) return "stored";
-    return sceneMessageText(message, parts);
+    return sketchMessageText(message, parts);
   }
 
-  #logOf({ log, commitIndex }: NodeView): ScenePicture["logs"][NodeId] {
+  #logOf({ log, commitIndex }: NodeView): SketchPicture["logs"][NodeId] {
     const entries = slice(log, lastIndex(log) - maxEntries + 1);
     const first = lastIndex(log) - entries.length + 1;
     return entries.flatMap((entry, at) => {
@@ -233,14 +233,14 @@ export class SceneBuilder {
  * The messages of the nodes that have a text, and are on their way or were lost after the time `since`. Nothing
  * is drawn towards a node that is down.
  */
-export function sceneMessages(
+export function sketchMessages(
   history: History,
   { seq, time, since }: Position & { readonly since: Millis },
   textOf: (journey: MessageJourney) => string | undefined,
-): readonly SceneMessage[] {
+): readonly SketchMessage[] {
   const { nodes } = history.moment(seq).view;
   const journeys = history.messages({ from: since, time, to: time, limit: maxMessages });
-  return journeys.flatMap((journey): readonly SceneMessage[] => {
+  return journeys.flatMap((journey): readonly SketchMessage[] => {
     const { id, message, sent, sentSeq, arrival, end } = journey;
     const { kind, from, to, term } = message;
     const text = textOf(journey);
@@ -270,9 +270,9 @@ export function sceneMessages(
 }
 
 /** The text of a vote or of a request for one. It is empty for a heartbeat, and undefined for what is not drawn. */
-export function sceneMessageText(
+export function sketchMessageText(
   message: Message,
-  parts: readonly SceneLayer[],
+  parts: readonly SketchLayer[],
 ): string | undefined {
   if (message.kind === "AppendEntries") return parts.includes("heartbeats") ? "" : undefined;
   if (!parts.includes("roles")) return undefined;

@@ -1,6 +1,9 @@
 import { resultOf } from "../../../../cluster/index.ts";
-import { startOwnSimulation, type RunningCluster } from "../../../../commands/index.ts";
-import type { WebContext } from "../../../../hosts/web/window/web-context.ts";
+import {
+  startOwnSimulation,
+  type CommandContext,
+  type RunningCluster,
+} from "../../../../commands/index.ts";
 import { runInTimeSlices, TimeSlicer } from "../../../../platform/index.ts";
 import { embeddedRunName } from "../../../../sources/saved/packed/index.ts";
 import { runMetadataOf, serializeWholeRun } from "../../../../sources/saved/writing/index.ts";
@@ -19,7 +22,10 @@ export class LabCluster {
   readonly #output: NodeOutputLines;
 
   /** Repeats the stored cluster, and lets it go on. Undefined if it is beyond the limits. Rejects if the user cancels. */
-  static async start(stored: StoredCluster, context: WebContext): Promise<LabCluster | undefined> {
+  static async start(
+    stored: StoredCluster,
+    context: Pick<CommandContext, "host" | "lab">,
+  ): Promise<LabCluster | undefined> {
     const { seed, nodes: size } = stored;
     const start = { seed, size, speed: null, timing: null, isUnreliable: false, without: [] };
     // The last turn before the limit may have gone past it.

@@ -27,6 +27,7 @@ export class OpenLab {
   #turn: Promise<unknown> = Promise.resolve();
   /** The number of events when the student last acted. */
   #actedAt = 0;
+  #waitingTurns = 0;
   #willSave = false;
   #storageWarning: { dispose(): void } | undefined;
   #limitWarning: { dispose(): void } | undefined;
@@ -49,10 +50,15 @@ export class OpenLab {
     addEventListener("pagehide", () => this.change());
   }
 
-  /** Undefined while another tab has the lab. */
+  /** Undefined while another tab has the lab, or while it is being opened. */
   get current(): { readonly stored: StoredLab; readonly cluster: LabCluster } | undefined {
     const [stored, cluster] = [this.#stored, this.#cluster];
     return stored && cluster && { stored, cluster };
+  }
+
+  /** True while a cluster starts or stops. */
+  get isBusy(): boolean {
+    return this.#waitingTurns > 0;
   }
 
   get canStore(): boolean {
@@ -91,9 +97,7 @@ export class OpenLab {
 
   /** Stops the cluster without storing it. The next `open` reads the browser's lab again. */
   close(): Promise<void> {
-    const running = this.#cluster !== undefined;
     this.#stored = this.#cluster = undefined;
-    if (running) this.#changed.fire();
     return this.#inTurn(() => this.#context.lab.stopStarted());
   }
 
@@ -152,7 +156,11 @@ export class OpenLab {
   }
 
   #inTurn<Result>(work: () => Promise<Result>): Promise<Result> {
-    const done = this.#turn.then(work);
+    this.#waitingTurns++;
+    const done = this.#turn.then(work).finally(() => {
+      this.#waitingTurns--;
+      this.#changed.fire();
+    });
     this.#turn = done.catch(() => {});
     return done;
   }

@@ -23,7 +23,7 @@ import { readLabReport, withReportedLab, writeLabReport } from "./lab-report.ts"
 import { labTaskOf } from "./lab-task.ts";
 import { OpenLab } from "./open-lab.ts";
 import { reportFileName, reportSheet, type ReportFormActions } from "./report-sheet.ts";
-import { clusterIdOf, newCluster, type StoredLab } from "./stored-lab.ts";
+import { clusterIdOf, containsMovesOf, newCluster, type StoredLab } from "./stored-lab.ts";
 import {
   askedQuestions,
   pageLabProgress,
@@ -140,10 +140,9 @@ export class PageLab {
     { cluster: own }: StoredLab,
     { cluster: reported }: StoredLab,
   ): Promise<boolean> {
-    if (clusterIdOf(own) === clusterIdOf(reported))
-      return reported.actions.length > own.actions.length;
-    if (own.actions.every(({ action }) => action.kind === "pause" || action.kind === "resume"))
-      return true;
+    if (containsMovesOf(reported, own))
+      return clusterIdOf(own) !== clusterIdOf(reported) || !containsMovesOf(own, reported);
+    if (containsMovesOf(own, reported)) return false;
     return await this.#context.host.confirmed({
       question: "Go on with the cluster of the report?",
       detail: "The steps that you have done with the cluster in this browser then no longer count.",
@@ -282,6 +281,7 @@ export class PageLab {
     if (shell.front !== "sheet") this.#typedName = undefined;
     if (!isShown) return;
     if (current !== undefined) return this.#drawLab(current.stored, current.cluster);
+    if (this.#lab.isBusy) return;
     this.#shown = undefined;
     this.#list.show(inOtherTab, "", "cluster");
     shell.toFront("panel");

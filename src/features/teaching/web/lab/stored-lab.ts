@@ -69,6 +69,16 @@ export function clusterIdOf({ seed, date }: StoredCluster): string {
   return `${seed}-${date}`;
 }
 
+/** Whether all that the student has done with `other` was done with `one`, too. Pauses do not count. */
+export function containsMovesOf(one: StoredCluster, other: StoredCluster): boolean {
+  const movesOf = ({ seed, actions }: StoredCluster) =>
+    actions
+      .filter(({ action }) => action.kind !== "pause" && action.kind !== "resume")
+      .map((each) => `${seed} ${serializeTimedAction(each)}`);
+  const moves = movesOf(one);
+  return movesOf(other).every((move, at) => move === moves[at]);
+}
+
 export function serializeLab(lab: StoredLab): string {
   const actions = lab.cluster.actions.map(serializeTimedAction);
   return JSON.stringify({ ...lab, cluster: { ...lab.cluster, actions } });

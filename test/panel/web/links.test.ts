@@ -67,6 +67,27 @@ for (const origin of origins) {
   );
 }
 
+test("a reload keeps what has happened since the last click, but a link shows its own moment", async (context) => {
+  const { page, panel } = await (await visitor(context))(addressOf("server"));
+  const node = (state: string) => panel.locator(`.ring-region [data-node][aria-label*="${state}"]`);
+  await panel.getByText("node1 leads").first().waitFor();
+  await node("leader").click();
+  await panel.locator(".target-tools").getByRole("button", { name: "Crash" }).click();
+  await page.waitForURL(/crash/);
+  const successor = panel.getByText(/node[2-5] leads/).first();
+  await successor.waitFor();
+  const clicked = page.url();
+  await page.reload();
+  await panel.getByRole("button", { name: "Resume the Cluster" }).waitFor();
+  await successor.waitFor();
+  assert.notEqual(page.url(), clicked);
+
+  await page.goto("about:blank");
+  await page.goto(clicked);
+  await node("crashed").waitFor();
+  assert.equal(page.url(), clicked);
+});
+
 test("a damaged link leaves a usable page, and an edited address opens a lesson, a puzzle or a slide", async (context) => {
   const open = await visitor(context, clipboard);
   const tab = await open(`${addressOf("server")}#v=1&seed=7&do=<b>bold`);

@@ -15,7 +15,6 @@ import { onDroppedFile } from "../../../hosts/web/ui/dropped-files.ts";
 import { chooseFile, download } from "../../../hosts/web/ui/files.ts";
 import type { WebHost } from "../../../hosts/web/ui/host.ts";
 import type { BrowserAnswers } from "./browser-answers.ts";
-import { savePuzzleMoves } from "./saved-moves.ts";
 
 /** Carries the answers out of the browser and back into it, as the file that `raft-lab mark` marks. */
 export class AnswersFile {
@@ -69,7 +68,6 @@ export class AnswersFile {
     // On a page that has just opened, this finds out which task the answers belong to.
     await this.#guide.session.refresh();
     this.#browser.remove();
-    savePuzzleMoves(null);
     await this.#guide.session.startAnew();
     return true;
   }

@@ -1,6 +1,7 @@
 import { readAnswers, type PracticeAnswers } from "../answers/index.ts";
 import { AnswerStorage } from "../practice/index.ts";
 import { storedText, storeText } from "../../../hosts/web/ui/storage.ts";
+import { SavedMoves } from "./saved-moves.ts";
 
 /**
  * The keys in `localStorage` are released, and must not change:
@@ -11,10 +12,8 @@ import { storedText, storeText } from "../../../hosts/web/ui/storage.ts";
  *   overwritten.
  * - the answers key plus `.bak TIME`: A backup of a partly damaged value, made before rewriting it.
  * - the answers key plus `.lab`: The student's lab (`lab/stored-lab.ts`). With `.lab.bak TIME`, one that was unreadable.
+ * - the answers key plus `.moves PUZZLE`: The moves on the board of the puzzle with this id, as a JSON array.
  * - `raftLab.practice.at PATH`: The id of the task that was last opened at the URL path PATH.
- *
- * In `sessionStorage`, `raftLab.practice.moves PATH` stores the `id` and `moves` of the puzzle that is open in the
- * tab.
  */
 const prefix = "raftLab.practice";
 
@@ -31,6 +30,8 @@ export class BrowserAnswers {
   #canStore = true;
 
   readonly storage: AnswerStorage;
+  /** Use them only after `open`. */
+  readonly moves = new SavedMoves((puzzleId) => `${this.#key}.moves ${puzzleId}`);
 
   constructor() {
     const backend = {
@@ -99,6 +100,7 @@ export class BrowserAnswers {
 
   remove(): void {
     this.#inMemory = undefined;
+    this.moves.forget();
     const copies = storedKeys().filter((key) => key.startsWith(`${this.#key}.`));
     for (const key of [this.#key, ...copies]) storeText(key, undefined);
   }

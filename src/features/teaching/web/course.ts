@@ -20,7 +20,6 @@ import type { BarItem } from "../../../hosts/web/window/bar.ts";
 import type { WebContext } from "../../../hosts/web/window/web-context.ts";
 import { AnswersFile } from "./answers-file.ts";
 import { BrowserAnswers } from "./browser-answers.ts";
-import { loadPuzzleMoves, savePuzzleMoves } from "./saved-moves.ts";
 import { OutlineList } from "./outline-list.ts";
 
 /** The puzzles and questions in the web page: their frame, the outline beside it, and the teacher's task. */
@@ -61,7 +60,7 @@ export class WebCourse {
       select: (row, opens) => this.#outline.select(row, opens),
       download: () => file.download(),
       isDownloadHandedIn: () => !this.#hasTeachersLab,
-      lastState: () => (this.#screen === null ? loadPuzzleMoves() : undefined),
+      savedMoves: (puzzleId) => this.#answers.moves.load(puzzleId),
     });
     const file: AnswersFile = (this.file = new AnswersFile(host, this.guide, this.#answers));
     this.#outline = new OutlineList(shell.containers.outline, {
@@ -141,10 +140,9 @@ export class WebCourse {
     this.#outline.show(outline);
     const isNew = screen !== this.#screen;
     this.#screen = screen;
-    if (isNew) {
-      this.#post();
-      savePuzzleMoves(this.guide.session.savedState);
-    }
+    if (isNew) this.#post();
+    const state = this.guide.session.savedState;
+    if (state?.exercise.kind === "puzzle") this.#answers.moves.save(state.exercise.id, state.moves);
     this.#warnOfStorage();
     this.#changed.fire();
   }

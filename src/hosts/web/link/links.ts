@@ -3,6 +3,7 @@ import { closeWarnings } from "../ui/notices.ts";
 import type { WebContext } from "../window/web-context.ts";
 import { startDefaultSimulation } from "../window/simulation.ts";
 import { lastLocation, rememberLocation } from "./last-location.ts";
+import { keepLastMoment } from "./last-moment.ts";
 import { PageAddress, type AddressContext, type BrowserHistory } from "./page-address.ts";
 import { serializeLink } from "./link.ts";
 
@@ -69,6 +70,7 @@ export function installDeepLinks(context: WebContext, features: DeepLinkDependen
     press: () => copyLink(address, { slide: true }, context),
     isOffered: () => shell.front === "panel",
   });
+  keepLastMoment(browserEntries, () => address.simulationText);
   void address.open();
 }
 

@@ -73,6 +73,16 @@ export class PageAddress {
     return this.#linkOf(this.#see());
   }
 
+  /**
+   * The address of the shown simulation at this moment. Undefined while an address is being opened, and on a
+   * slide, which begins anew.
+   */
+  get simulationText(): string | undefined {
+    if (this.#seen === undefined || this.#context.isSlide()) return undefined;
+    const { link } = this;
+    return typeof link === "string" || link.seed === undefined ? undefined : serializeLink(link);
+  }
+
   /** Shows what the address holds. If that fails, the page keeps what it shows, or begins as it does without a link. */
   open(): Promise<void> {
     this.#opening.abort();

@@ -11,7 +11,6 @@ import {
   type LessonId,
   type OutlineRow,
   type PracticeOptions,
-  type SavedPracticeState,
 } from "../../practice/index.ts";
 import { readLevel } from "../../puzzles/index.ts";
 import type { PracticeAction, PracticeScreen } from "../../pages/practice/index.ts";
@@ -35,8 +34,8 @@ export interface PracticeHost extends Pick<PracticeOptions, "ownStorage" | "look
   isDownloadHandedIn?(): boolean;
   /** Opens the task at its mistake. */
   showMistake?(): Promise<void>;
-  /** What the page showed before a reload, if it has shown nothing since. */
-  lastState?(): SavedPracticeState | undefined;
+  /** The moves of a puzzle from before a reload. Undefined leaves the puzzle as the session has it. */
+  savedMoves?(puzzleId: string): readonly string[] | undefined;
 }
 
 /** Leads a student through the lessons, puzzles and questions of the course. */
@@ -125,8 +124,7 @@ export class PracticeGuide {
       const again = { label: "Enter My Name", command: "raftLab.practise" } as const;
       return host.refuse(text, { ...again, argument: item.id });
     }
-    const last = practiceHost.lastState?.();
-    const made = last?.exercise.id === item.id ? last.moves : undefined;
+    const made = item.kind === "puzzle" ? practiceHost.savedMoves?.(item.id) : undefined;
     if (!(await this.session.open(item, made))) {
       return host.refuse(`There is no puzzle and no kind of question “${item.id}”.`);
     }

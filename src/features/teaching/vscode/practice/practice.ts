@@ -67,7 +67,10 @@ export class Practice implements Disposable {
       knownName: () => nameInReport(extension),
       showMistake: () => this.#showMistake(),
       // After a reload, VS Code brings back the page only if its tab is in front.
-      lastState: () => (this.#page.hasScreen ? undefined : lastState(extension)),
+      savedMoves: (puzzleId) => {
+        const last = this.#page.hasScreen ? undefined : lastState(extension);
+        return last?.exercise.id === puzzleId ? last.moves : undefined;
+      },
     });
     this.#disposables = [
       this.#page,

@@ -95,7 +95,7 @@ for (const origin of origins) {
       await drop(tab, "all.json", answersFileText("Anna Berg"));
       await tab.page.getByText("Hand in that file.").waitFor();
       await tab.page.getByRole("button", { name: /A first leader/ }).tap();
-      await win(tab, "tap");
+      await tab.practice.getByText("Goal reached").first().waitFor();
       assert.equal(await tab.practice.getByRole("button", { name: "Next" }).count(), 0);
       await Promise.all([
         tab.page.waitForEvent("download"),
@@ -158,6 +158,36 @@ test("another course has its own answers, a corrected task keeps them, and damag
   await tab.page.reload();
   await hasPoints(await practising(tab), 3);
   assert.equal(await tab.page.evaluate((own) => localStorage.getItem(own), key), "damaged");
+});
+
+test("each puzzle of a task keeps its moves, whatever another tab does, until the answers are removed", async (context) => {
+  const open = await visitor(context);
+  const opened = (id: string, file = "lab.html") =>
+    practising(open(`${addressOf("server", file)}#puzzle=${id}`));
+  const hasMoves = ({ practice }: Tab, text: string) =>
+    practice.getByText(text, { exact: true }).waitFor();
+  const [one, other] = [await opened("two-leaders"), await opened("forgotten-vote")];
+  const idle = await opened("two-leaders");
+  for (const tab of [one, other]) {
+    await tab.practice.locator("button.move").first().click();
+    await hasMoves(tab, "1 move");
+  }
+  await idle.practice.getByRole("button", { name: "Hint" }).click();
+  await idle.practice.getByRole("button", { name: "Hint 1" }).waitFor();
+  for (const { page } of [one, other, idle]) await page.close();
+
+  await hasMoves(await opened("two-leaders", "raft-lab.html"), "0 moves");
+  const later = await opened("forgotten-vote");
+  await hasMoves(later, "1 move");
+  const title = await later.practice.locator("h1").innerText();
+  await later.page.goto(`${addressOf("server", "lab.html")}#puzzle=two-leaders`);
+  await later.practice.locator("h1", { hasNotText: title }).waitFor();
+  await hasMoves(later, "1 move");
+
+  await chooseInMenu(later.page, "Remove My Answers…");
+  await later.page.getByRole("dialog").getByRole("button", { name: "Remove" }).click();
+  await hasMoves(later, "0 moves");
+  await hasMoves(await opened("forgotten-vote"), "0 moves");
 });
 
 test("a reload keeps the moves of a puzzle, and a page that has just opened removes only its own answers", async (context) => {

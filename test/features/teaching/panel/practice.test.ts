@@ -205,6 +205,8 @@ function flawsOfSight(): readonly string[] {
     for (const part of main.querySelectorAll(".logs, .last-move"))
       if (!isInSight(part)) flaws.add(`out of sight: ${part.className}`);
   }
+  // The goal's bar covers whatever has scrolled behind it.
+  main.scrollTop = 0;
   return [...flaws];
 }
 

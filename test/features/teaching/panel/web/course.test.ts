@@ -213,6 +213,30 @@ test("a reload keeps the moves of a puzzle, and a page that has just opened remo
   );
 });
 
+test("on a phone, the goal, a dead end and Undo stay in sight at the end of the board", async (context) => {
+  const open = await visitor(context, phone);
+  const { practice } = await practising(open(`${addressOf("server")}#puzzle=forgotten-vote`));
+  const [undo, deadEnd] = [
+    practice.getByRole("button", { name: "Undo" }),
+    practice.getByRole("main").getByText("Dead end"),
+  ];
+  for (let made = 1; (await deadEnd.count()) === 0; made++) {
+    // A second tap at the same spot could count as a double click.
+    await practice.locator("button.move").last().dispatchEvent("click");
+    await practice.locator(".tally", { hasText: `${made} move` }).waitFor();
+  }
+  await practice.getByRole("main").evaluate((main) => (main.scrollTop = main.scrollHeight));
+  for (const part of [practice.getByRole("main").getByText("Goal: "), deadEnd, undo]) {
+    const isInSight = await part.evaluate((element) => {
+      const { left, top } = element.getBoundingClientRect();
+      return element.contains(document.elementFromPoint(left + 5, top + 5));
+    });
+    assert(isInSight, await part.innerText());
+  }
+  await undo.tap();
+  await deadEnd.waitFor({ state: "detached" });
+});
+
 const refusals = {
   blocked: () => {
     Object.defineProperty(window, "localStorage", {

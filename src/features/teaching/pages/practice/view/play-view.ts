@@ -83,7 +83,7 @@ function arrangementOf(
     : { layout: "tight", beside: "nothing" };
 }
 
-function isPhone({ width, height }: PracticeViewContext["page"]): boolean {
+export function isPhone({ width, height }: PracticeViewContext["page"]): boolean {
   return (width < 600 || height < 400) && matchMedia("(pointer: coarse)").matches;
 }
 

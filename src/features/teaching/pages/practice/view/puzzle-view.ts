@@ -3,7 +3,7 @@ import type { CitedSentence } from "../../../../../views/wording/index.ts";
 import type { PuzzleScreen, PracticeScreen } from "../protocol.ts";
 import { iconView, nextButton, pageButton, paragraphsView, sentenceView } from "./controls.ts";
 import type { PracticeViewContext } from "./context.ts";
-import { playView } from "./play-view.ts";
+import { isPhone, playView } from "./play-view.ts";
 
 export function puzzleView(
   puzzle: PuzzleScreen,
@@ -11,26 +11,46 @@ export function puzzleView(
   context: PracticeViewContext,
 ): TemplateResult {
   const { title, frame, offers, made, win, hasWideMoves } = puzzle;
+  const hasGoalBar = win === null && context.page.width < 600 && isPhone(context.page);
   return html`
     <div class="title">
       <h1 data-name="title" tabindex="-1">${title}</h1>
-      ${toolsView(puzzle, context)}
+      ${toolsView(puzzle, hasGoalBar, context)}
     </div>
-    ${win === null ? briefView(puzzle, context) : winView(win, puzzle, screen, context)}
+    ${win === null ? briefView(puzzle, hasGoalBar, context) : winView(win, puzzle, screen, context)}
+    ${hasGoalBar ? goalBarView(puzzle, context) : nothing}
     ${playView({ frame, offers, hasWideMoves, numbers: context.state.numbers, moves: made.length, isFilm: false, isWon: win !== null }, context)}
   `;
 }
 
-function briefView(puzzle: PuzzleScreen, context: PracticeViewContext): TemplateResult {
+function briefView(
+  puzzle: PuzzleScreen,
+  hasGoalBar: boolean,
+  context: PracticeViewContext,
+): TemplateResult {
   const { goal, without, deadEnd } = puzzle;
   const task = html`<div class="task">
-    <p class="goal">${`Goal: ${goal}`}</p>
+    ${hasGoalBar ? nothing : goalView(goal)}
     <p class="rule">
       ${without === null ? "The nodes follow every rule." : html`<b>${"A rule is left out."}</b> ${sentenceView(without)}`}
     </p>
   </div>`;
   return html`<div class="brief">
-    ${storyView(puzzle, context)} ${deadEnd === null ? task : deadEndView(deadEnd, context)}
+    ${storyView(puzzle, context)}
+    ${deadEnd === null || hasGoalBar ? task : deadEndView(deadEnd, context)}
+  </div>`;
+}
+
+function goalView(goal: string): TemplateResult {
+  return html`<p class="goal">${`Goal: ${goal}`}</p>`;
+}
+
+/** An upright phone scrolls to the board. This bar stays at the top meanwhile. */
+function goalBarView(puzzle: PuzzleScreen, context: PracticeViewContext): TemplateResult {
+  const { goal, deadEnd } = puzzle;
+  return html`<div class="goal-bar">
+    ${goalView(goal)} ${undoButton(puzzle, deadEnd !== null, context)}
+    ${deadEnd === null ? nothing : html`<p class="goal-warning">${iconView("warning")} <b>${"Dead end"}</b> ${deadEnd}</p>`}
   </div>`;
 }
 
@@ -44,19 +64,31 @@ function deadEndView(text: string, { send }: PracticeViewContext): TemplateResul
   </div>`;
 }
 
-function toolsView(
-  { made, hints, hintsLeft, win }: PuzzleScreen,
+function undoButton(
+  { made }: PuzzleScreen,
+  isPrimary: boolean,
   { send }: PracticeViewContext,
 ): TemplateResult {
-  const isOff = made.length === 0;
   const undo = {
     name: "undo",
     label: "Undo",
     icon: "discard",
     shortcut: "Control+Z",
-    isOff,
+    isOff: made.length === 0,
+    isPrimary,
     repeats: true,
   };
+  return pageButton(undo, () => send({ kind: "undo" }));
+}
+
+function toolsView(
+  puzzle: PuzzleScreen,
+  hasGoalBar: boolean,
+  context: PracticeViewContext,
+): TemplateResult {
+  const { made, hints, hintsLeft, win } = puzzle;
+  const { send } = context;
+  const isOff = made.length === 0;
   const startOver = { name: "startOver", label: "Start Over", icon: "debug-restart", isOff };
   const hint = {
     name: "hint",
@@ -69,7 +101,7 @@ function toolsView(
     <span class="tally" title=${made.join("\n")}
       >${made.length === 1 ? "1 move" : `${made.length} moves`}</span
     >
-    ${pageButton(undo, () => send({ kind: "undo" }))}
+    ${hasGoalBar ? nothing : undoButton(puzzle, false, context)}
     ${pageButton(startOver, () => send({ kind: "startOver" }))}
     ${hints.length + hintsLeft === 0 ? nothing : pageButton(hint, () => send({ kind: "hint" }))}
   </div>`;

@@ -21,7 +21,7 @@ import {
 } from "../../../trace/index.ts";
 import { joinWithAnd } from "../../../views/wording/index.ts";
 import { formatNodeList } from "./node-lists.ts";
-import { formatTimeInRun, type KnownCommit } from "./run-parts.ts";
+import { type KnownCommit } from "./run-parts.ts";
 import { connectedComponents } from "./connected-components.ts";
 import type { Election, ReportDetails, ReportedLeaderChange } from "./report-details.ts";
 import { stopwatchText } from "./time-texts.ts";
@@ -167,7 +167,7 @@ export function leaderChangeText(
   return [...begin, ...more, ...texts, electionText(electionSince(from, next), format)].join(" ");
 }
 
-/** Says how the first leader was elected, and which elections failed before. */
+/** Says who won the first election, and which elections failed before. The lab asks the student why. */
 export function firstElectionText(
   details: ReportDetails,
   won: Election,
@@ -178,29 +178,7 @@ export function firstElectionText(
   const skipped = earlier.length - lost.length;
   const more = skipped === 0 ? [] : [`The first ${skipped} elections fail.`];
   const elections = [...lost, won].map((election) => electionText(election, format));
-  return [...firstTimerTexts(earlier[0] ?? won, format), ...more, ...elections].join(" ");
-}
-
-/** Empty unless the run shows that the first election began because the first timer ran out. */
-function firstTimerTexts(
-  { term, candidates: [first] }: Election,
-  { nameOf }: FormatContext,
-): readonly string[] {
-  if (first === undefined || term !== 1) return [];
-  const { history, from, run, gaps } = first.part;
-  if (history.isObserved || from > 0 || run > 1 || gaps > 0) return [];
-  // A user can force a timeout, and with pre-vote a timer runs out without an election.
-  const hasOtherCause = history
-    .events(0, first.seq)
-    .some(
-      (event) =>
-        event.kind === "timedOut" ||
-        (event.kind === "sent" && event.message.kind === "PreVote") ||
-        (event.kind === "roleChanged" && event.role === "candidate" && event.node !== first.node),
-    );
-  if (hasOtherCause) return [];
-  const when = formatTimeInRun(first);
-  return [`The election timer of ${nameOf(first.node)} runs out first, at ${when}.`];
+  return [...more, ...elections].join(" ");
 }
 
 /** Of more than two lost elections, only the last one gets a sentence. */

@@ -6,15 +6,12 @@ import {
   type Entry,
   type LogIndex,
   type Message,
-  type NodeId,
 } from "../../../raft/index.ts";
-import { certainLog } from "../../../run/history/index.ts";
 import type { TraceEvent } from "../../../trace/index.ts";
 import { entryText, type FormatContext } from "../../../views/wording/sentences/index.ts";
 import { joinWithAnd } from "../../../views/wording/index.ts";
 import { logsCaption } from "./captions.ts";
 import type { Block, Section } from "./model.ts";
-import { formatNodeList } from "./node-lists.ts";
 import { appendixSection, type Topic } from "./outline.ts";
 import {
   commitAt,
@@ -50,7 +47,7 @@ export function catchUpTopic(context: ReportContext): Topic {
   const { node, part } = restart;
   const name = nameOf(node);
   const own = part.history.moment(restart.seq).view.nodes.get(node);
-  const { rows, end, bringer } = stepsOf(found, details, format);
+  const { rows, end } = stepsOf(found, details, format);
   const upTo = goal.known === "wholly" ? "up to" : "at least up to";
   const texts = [
     `${name} restarts at ${formatTimeInRun(restart)}, in term ${own?.currentTerm ?? 0}. The last index in its log is ${own ? lastIndex(own.log) : 0}, but the cluster has committed entries ${upTo} index ${goal.index}.`,
@@ -58,7 +55,6 @@ export function catchUpTopic(context: ReportContext): Topic {
     end === undefined
       ? `${name} does not catch up completely in this part of the run.`
       : `${name} catches up in ${secondsTakenText(end.time - restart.time)}.`,
-    ...(end === undefined || bringer === undefined ? [] : [bringerText(bringer, format)]),
   ];
   const seq = allStartedAt(restart, details);
   const logs = logsCaption(part.history.moment(seq), commitAt({ part, seq }), format);
@@ -89,24 +85,18 @@ export function missedEntriesText(entries: readonly IndexedEntry[], format: Form
   );
 }
 
-/** Names the submitted entries that were committed without the node, and the nodes that have them. */
+/** Names the submitted entries that were committed without the node. The lab asks the student why and how. */
 function missedTexts(found: Return, { details, format }: ReportContext): readonly string[] {
   const { nameOf } = format;
-  const { entries, holders, hasUnknown } = missedBy(found, details);
+  const { entries, hasUnknown } = missedBy(found, details);
   if (entries.length === 0 || hasUnknown) return [];
   const named = missedEntriesText(entries, format);
-  const [name, others] = [nameOf(found.restart.node), formatNodeList(holders, format)];
+  const name = nameOf(found.restart.node);
   return [
     entries.length === 1
-      ? `${name} lacks ${named}, which is committed and stored on ${others}.`
-      : `${name} lacks ${named}, which are committed and stored on ${others}.`,
+      ? `${name} lacks ${named}, which is committed.`
+      : `${name} lacks ${named}, which are committed.`,
   ];
-}
-
-function bringerText({ kind, from }: Message, { nameOf }: FormatContext): string {
-  return kind === "InstallSnapshot"
-    ? `It gets a snapshot from the leader, ${nameOf(from)}.`
-    : `It gets what it lacks from the leader, ${nameOf(from)}, with AppendEntries.`;
 }
 
 /** If the node starts with the whole cluster, the moment at which the last node has started. */
@@ -171,15 +161,13 @@ function lacksSubmitted(found: Return, details: ReportDetails): boolean {
 /** The committed entries from clients that a node lacks when it restarts. */
 interface MissedEntries {
   readonly entries: readonly IndexedEntry[];
-  /** The nodes that have them all. */
-  readonly holders: readonly NodeId[];
   /** True if a snapshot has replaced some of the missed entries. */
   readonly hasUnknown: boolean;
 }
 
 function missedBy(found: Return, details: ReportDetails): MissedEntries {
   const { restart, goal } = found;
-  const none = { entries: [], holders: [], hasUnknown: false };
+  const none = { entries: [], hasUnknown: false };
   if (hasCaughtUp(found, restart)) return none;
   const moment = { part: restart.part, seq: allStartedAt(restart, details) };
   const { nodes } = restart.part.history.moment(moment.seq).view;
@@ -195,14 +183,7 @@ function missedBy(found: Return, details: ReportDetails): MissedEntries {
     if (termAt(own.log, index) === entry.term) break;
     if (isSubmitted(entry)) entries.push({ index, entry });
   }
-  const [newest] = entries;
-  if (newest === undefined) return none;
-  const holders = [...nodes.values()].flatMap((node) => {
-    const log = certainLog(node);
-    const hasAll = newest.index <= log.start || termAt(log, newest.index) === newest.entry.term;
-    return hasAll ? node.id : [];
-  });
-  return { entries: entries.toReversed(), holders, hasUnknown: false };
+  return { entries: entries.toReversed(), hasUnknown: false };
 }
 
 /** A part, and those that go on from it in the same run. */
@@ -249,17 +230,10 @@ function stepsOf(found: Return, details: ReportDetails, format: FormatContext) {
   });
   const rows: (readonly string[])[] = [];
   let end: TraceEvent | undefined;
-  /** The last message before the end. */
-  let bringer: Message | undefined;
   for (const { part, event } of events) {
     if (event.node !== node) continue;
     if (event.kind === "crashed" || event.kind === "failed") break;
     const message = event.kind === "received" ? part.history.journey(event.id)?.message : undefined;
-    if (
-      end === undefined &&
-      (message?.kind === "AppendEntries" || message?.kind === "InstallSnapshot")
-    )
-      bringer = message;
     // Requests that were sent before the leader knew only repeat what the table has shown.
     const text =
       message === undefined
@@ -273,7 +247,7 @@ function stepsOf(found: Return, details: ReportDetails, format: FormatContext) {
       end = event;
     if (end !== undefined && event.kind === "sent" && text !== undefined) break;
   }
-  return { rows, end, bringer };
+  return { rows, end };
 }
 
 function receivedText(message: Message, { nameOf }: FormatContext): string | undefined {

@@ -1,12 +1,5 @@
 import { isSubmitted } from "../../../cluster/index.ts";
-import {
-  entryAt,
-  lastIndex,
-  sameEntry,
-  type Log,
-  type Millis,
-  type NodeId,
-} from "../../../raft/index.ts";
+import { entryAt, lastIndex, sameEntry, type Log, type Millis } from "../../../raft/index.ts";
 import { maxSearchedEvents, missedEntriesText, type IndexedEntry } from "./catch-up-sections.ts";
 import { noTopic, type Topic } from "./outline.ts";
 import {
@@ -28,13 +21,12 @@ export function observedCatchUpTopic({ details, format }: ReportContext): Topic 
   for (const downEvent of details.downEvents) {
     const found = catchUpAfter(downEvent, details);
     if (found === undefined) continue;
-    const { restart, missed, leader, time } = found;
+    const { restart, missed, time } = found;
     const name = nameOf(restart.node);
     const texts = [
       `${name} restarts at ${formatTimeInRun(restart)}.`,
       `While it was down, it missed ${missedEntriesText(missed, format)}.`,
       `${name} catches up in ${secondsTakenText(time - restart.time)}.`,
-      `It gets what it lacks from the leader, ${nameOf(leader)}, with AppendEntries.`,
     ];
     const blocks = [paragraph(texts.join(" "))];
     return {
@@ -49,7 +41,6 @@ export function observedCatchUpTopic({ details, format }: ReportContext): Topic 
 interface ObservedCatchUp {
   readonly restart: NodeMoment;
   readonly missed: readonly IndexedEntry[];
-  readonly leader: NodeId;
   /** When the node has the last missed entry. */
   readonly time: Millis;
 }
@@ -77,7 +68,7 @@ function catchUpAfter(down: NodeDownEvent, details: ReportDetails): ObservedCatc
     if (kept.length === 0 || !kept.every((each) => holds(own.log, each))) continue;
     const byIndex = new Map(kept.map((each) => [each.index, each]));
     const missed = [...byIndex.values()].toSorted((one, other) => one.index - other.index);
-    return { restart, missed, leader: leader.id, time: event.time };
+    return { restart, missed, time: event.time };
   }
   return undefined;
 }

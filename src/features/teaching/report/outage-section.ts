@@ -12,11 +12,11 @@ import {
   type ReportDetails,
 } from "./report-details.ts";
 
-/** Shows that too few nodes elect nobody (§5.2), and how the cluster got a leader again. */
+/** Shows that too few nodes elect nobody (§5.2), and when a leader is back. The lab asks the student why. */
 export function outageTopic(context: ReportContext): Topic {
   const { details, format } = context;
   const { nameOf } = format;
-  const heading = "No majority, no leader";
+  const heading = "Without a leader";
   const histories = details.test === undefined ? details.parts.map(({ history }) => history) : [];
   const outage = findFirstOutage(histories);
   if (outage === undefined) return noTopic;
@@ -40,14 +40,14 @@ export function outageTopic(context: ReportContext): Topic {
     crashText(crash, context),
     ...downAlreadyTexts(crash, context),
     hasRestarted
-      ? `Even after a restart, too few of the ${nodes.size} nodes run: only ${names}.`
+      ? `Even after a restart, only ${names} ${running.length === 1 ? "is" : "are"} running.`
       : `Of the ${nodes.size} nodes, that leaves only ${names}.`,
-    `While the others are down${inRun}, ${nameOf(node)} asks for votes ${times}, and gets no majority. Its term is then ${nodes.get(node)?.currentTerm ?? 0}.`,
+    `While the others are down${inRun}, ${nameOf(node)} asks for votes ${times}, and does not win. Its term is then ${nodes.get(node)?.currentTerm ?? 0}.`,
   ];
   const end =
     recovery === null
       ? "The report shows no leader after that."
-      : `After a restart, a majority is running again. At ${timeOf(toPartMoment(recovery, details))}, ${nameOf(recovery.leader)} is the leader of term ${recovery.term}.`;
+      : `After a restart, an election succeeds. At ${timeOf(toPartMoment(recovery, details))}, ${nameOf(recovery.leader)} is the leader of term ${recovery.term}.`;
   const start = crash ?? last;
   const blocks = [
     paragraph(texts.join(" ")),
@@ -64,7 +64,7 @@ export function outageTopic(context: ReportContext): Topic {
     ...(isUntold && crash.term !== undefined
       ? [`${nodeDownText(crash, format)} as leader of term ${crash.term}.`]
       : []),
-    `While too few nodes are running, ${nameOf(node)} cannot win an election.`,
+    `While other nodes are down, ${nameOf(node)} does not win an election.`,
   ].join(" ");
   return { start, sections: [{ kind: "outage", heading, blocks }], summary };
 }

@@ -7,7 +7,6 @@ import {
   isSameNetworkChange,
 } from "../../../views/presenter/index.ts";
 import { eventText, type FormatContext } from "../../../views/wording/sentences/index.ts";
-import { stepTexts } from "../../../views/wording/narrator/index.ts";
 import type { NodeId } from "../../../raft/index.ts";
 import { formatNodeList } from "./node-lists.ts";
 import type { TraceMetadata } from "../../../sources/saved/index.ts";
@@ -299,7 +298,6 @@ function leaderChangeSections(
       : terms === 2
         ? "No candidate wins the term in between."
         : `No candidate wins the ${terms - 1} terms in between.`;
-  const reasons = whyTexts(context, before.leader, next.leader);
   const text = [first, ...(downEvent === null ? [] : [second]), lost].join(" ").trim();
   return [
     {
@@ -307,12 +305,12 @@ function leaderChangeSections(
       heading,
       blocks: [paragraph(text), ...electionBlocks(context, next, start)],
     },
-    electionDetails(next, [
-      ...(reasons.length === 0 ? [] : [{ kind: "list", items: reasons } as const]),
-      ...messageFigures(context, next, start, ({ from }) =>
+    electionDetails(
+      next,
+      messageFigures(context, next, start, ({ from }) =>
         leaderChangeText(details, change, from, format),
       ),
-    ]),
+    ),
   ];
 }
 
@@ -440,36 +438,6 @@ export function outputSections(
   const [first = details.last] = parts;
   const ofLast = first.run === details.last.run ? [] : ofRun(details.last);
   return [appendixSection("nodeOutput", heading, [...ofRun(first), ...ofLast])];
-}
-
-const maxReasons = 6;
-
-/** Explains why nodes became candidates between two leaders, and why the new leader won. */
-function whyTexts(
-  { details, format }: ReportContext,
-  from: NodeMoment,
-  to: NodeMoment,
-): readonly string[] {
-  const moments = details.elections
-    .flatMap(({ candidates, leader }) => [...candidates, ...(leader === null ? [] : [leader])])
-    .filter(
-      (nodeMoment) =>
-        momentSortKey(nodeMoment) > momentSortKey(from) &&
-        momentSortKey(nodeMoment) <= momentSortKey(to),
-    )
-    .toSorted((one, other) => momentSortKey(one) - momentSortKey(other));
-  const textsOf = ({ part, seq }: NodeMoment): readonly string[] => {
-    const [why] = stepTexts(part.history.stepBehind(seq), format);
-    if (why === undefined) return [];
-    return [why.section === "" ? why.text : `${why.text} (Raft paper ${why.section})`];
-  };
-  // The note about a gap takes a line, too.
-  if (moments.length <= maxReasons + 1) return moments.flatMap(textsOf);
-  const first = moments.slice(0, 2).flatMap(textsOf);
-  const last = moments.slice(2 - maxReasons).flatMap(textsOf);
-  // The messages of other programs show no reasons.
-  if (first.length + last.length === 0) return [];
-  return [...first, `… ${moments.length - maxReasons} more steps`, ...last];
 }
 
 /** The table of faults has the first `maxIncidents` events. Of the later ones it has the crashes, up to `maxFaultRows`. */

@@ -371,7 +371,7 @@ export const summaryOracles: Oracles = {
   leaderCrashes: reads(`N ${goesDown} as leader of term #`, ({ truth }, node, term) =>
     truth.leaderCrashes.some((crash) => crash.node === node && crash.led === Number(term)),
   ),
-  cannotWin: reads("While too few nodes are running, N cannot win an election", ({ truth }, node) =>
+  doesNotWin: reads("While other nodes are down, N does not win an election", ({ truth }, node) =>
     truth.hopelessElections.some((each) => each.node === node),
   ),
   catchesUp: reads(
@@ -433,10 +433,6 @@ export const sectionOracles: Record<SectionKind, Oracles | null> = {
     ...clusterCaptions,
     ...elections,
     ...leaderLineCaptions,
-    firstTimer: reads("The election timer of N runs out first, at T", (reading, node, time) => {
-      const [first] = reading.truth.candidacies;
-      return first?.node === node && isAbout(first, at(reading, time));
-    }),
     firstFail: reads(
       "The first # elections fail",
       ({ truth }, count) => (truth.wins[0]?.term ?? 0) > Number(count),
@@ -518,8 +514,8 @@ export const sectionOracles: Record<SectionKind, Oracles | null> = {
       return isSo && Number(size) === truth.names.length && namesIn(names).length < truth.majority;
     }),
     stillTooFew: reads(
-      "Even after a restart, too few of the # nodes run: only L",
-      ({ truth, when }, size, names) => {
+      "Even after a restart, only L (?:is|are) running",
+      ({ truth, when }, names) => {
         const restart = truth.faults.find(
           (each) => each.kind === "restart" && isBefore(when, each),
         );
@@ -528,11 +524,11 @@ export const sectionOracles: Record<SectionKind, Oracles | null> = {
           (then) =>
             restart && !isBefore(then, restart) && areSame([...then.states.keys()], running),
         );
-        return isSo && Number(size) === truth.names.length && running.length < truth.majority;
+        return isSo && running.length < truth.majority;
       },
     ),
     asks: reads(
-      "While the others are down(?: in run #)?, N asks for votes (?:once|# times), and gets no majority",
+      "While the others are down(?: in run #)?, N asks for votes (?:once|# times), and does not win",
       ({ truth, text }, run: string | undefined, node, count = "1") => {
         const last = Number(/Its term is then (\d+)/.exec(text)?.[1]);
         const terms = truth.candidacies.filter(
@@ -545,7 +541,7 @@ export const sectionOracles: Record<SectionKind, Oracles | null> = {
       },
     ),
     termThen: explains("Its term is then #"),
-    majorityAgain: reads("After a restart, a majority is running again", ({ truth }) =>
+    electedAgain: reads("After a restart, an election succeeds", ({ truth }) =>
       truth.hopelessElections.some((each) => truth.wins.some((win) => isBefore(each, win))),
     ),
     noRecovery: reads(
@@ -615,22 +611,17 @@ export const sectionOracles: Record<SectionKind, Oracles | null> = {
             lastIndex(logs.get(reading.node ?? "") ?? assert.fail()) === Number(last),
         ),
     ),
-    lacks: reads(
-      "N lacks (.*), which (?:is|are) committed and stored on L",
-      (reading, node, named, holders) =>
-        wasSo(reading, (then) => {
-          const { truth } = reading;
-          const missed = truth
-            .submittedCommits(then)
-            .filter(({ index }) => !truth.holders(then, index).includes(node));
-          const texts = missed.map(({ entry, index }) => `${truth.textOf(entry)} (index ${index})`);
-          const isNamed =
-            named === `${missed.length} submitted entries` ||
-            areSame(named.split(/, | and /), texts);
-          return (
-            isNamed && areSame(namesIn(holders), truth.holders(then, missed.at(-1)?.index ?? 0))
-          );
-        }),
+    lacks: reads("N lacks (.*), which (?:is|are) committed", (reading, node, named) =>
+      wasSo(reading, (then) => {
+        const { truth } = reading;
+        const missed = truth
+          .submittedCommits(then)
+          .filter(({ index }) => !truth.holders(then, index).includes(node));
+        const texts = missed.map(({ entry, index }) => `${truth.textOf(entry)} (index ${index})`);
+        return (
+          named === `${missed.length} submitted entries` || areSame(named.split(/, | and /), texts)
+        );
+      }),
     ),
     restartsUnseen: reads("N restarts at T", (reading, node, time) => {
       reading.node = node;
@@ -656,15 +647,6 @@ export const sectionOracles: Record<SectionKind, Oracles | null> = {
       const moments = reading.truth.around(reading.when, 20);
       return moments.some(has) && !moments.every(has);
     }),
-    fromLeader: reads(
-      "It gets what it lacks from the leader, N, with AppendEntries",
-      (reading, leader) =>
-        reading.truth
-          .around(reading.when, 20)
-          .some(
-            ({ terms }) => reading.truth.winnerOf(terms.get(reading.node ?? "") ?? 0) === leader,
-          ),
-    ),
     staysBehind: reads(
       "N does not catch up completely in this part of the run",
       (reading, node) => {

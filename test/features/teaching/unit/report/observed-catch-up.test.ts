@@ -44,7 +44,7 @@ function catchUpText(steps: string): string | undefined {
 test("the report names the submitted entries that an own node missed, and when it has the last one", () => {
   assert.equal(
     catchUpText("crash 1 2 3 restart a b c"),
-    "n2 restarts at 0:00.53. While it was down, it missed x=1 (index 2) and y=2 (index 3). n2 catches up in 0.30 s. It gets what it lacks from the leader, n0, with AppendEntries.",
+    "n2 restarts at 0:00.53. While it was down, it missed x=1 (index 2) and y=2 (index 3). n2 catches up in 0.30 s.",
   );
 });
 

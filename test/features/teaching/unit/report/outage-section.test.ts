@@ -6,7 +6,7 @@ import { parseScenario, runScenario } from "../../../../../src/sources/scenario/
 import { defaultLab, ReportedRun } from "./reported-run.ts";
 
 function paragraphsOf(run: ReportedRun): readonly string[] {
-  const section = run.report().sections.find(({ heading }) => heading === "No majority, no leader");
+  const section = run.report().sections.find(({ heading }) => heading === "Without a leader");
   return section?.blocks.flatMap((block) => (block.kind === "paragraph" ? block.text : [])) ?? [];
 }
 
@@ -34,7 +34,7 @@ test("a node that has restarted is not said to be left by the crash", () => {
   run.run(1000).act({ kind: "restart", node: "n2" }).run(15_000);
   assert.match(
     paragraphsOf(run)[0] ?? "",
-    /node1 and node2 are down already\. Even after a restart, too few of the 3 nodes run: only node2\./,
+    /node1 and node2 are down already\. Even after a restart, only node2 is running\./,
   );
 });
 
@@ -101,6 +101,6 @@ test("one failed election is an outage, also if another node wins the same term"
   for (const node of others) run.act({ kind: "restart", node });
   run.run(100).act({ kind: "timeOut", node: "n1" });
   const [text = "", end = ""] = paragraphsOf(run.elect());
-  assert.match(text, /asks for votes once, and gets no majority. Its term is then 2/);
+  assert.match(text, /asks for votes once, and does not win. Its term is then 2/);
   assert.match(end, /is the leader of term 2/);
 });

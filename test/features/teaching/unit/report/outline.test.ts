@@ -30,7 +30,7 @@ test("the main part follows the lab, and keeps what a reader must be warned of",
     "The cluster",
     "The first election",
     "The crash of N and the next election",
-    "No majority, no leader",
+    "Without a leader",
     "How N catches up",
     "Faults",
     "The terms and their leaders",
@@ -189,7 +189,7 @@ test("a node that has named a leader has not named the winner of its later elect
 test("the summary names the lost majority and the catch-up", () => {
   assert.match(
     report.summary,
-    /While too few nodes are running, node3 cannot win an election\. node1 restarts and catches up\./,
+    /While other nodes are down, node3 does not win an election\. node1 restarts and catches up\./,
   );
 });
 

@@ -521,25 +521,24 @@ test("the table of elections explains its order only if a term is lower than the
   assert.doesNotMatch(JSON.stringify(defaultRun.report()), note);
 });
 
-test("the steps of an election say how many of them are left out", () => {
-  const stepsWith = (failures: number) => {
-    const run = new ReportedRun(3, 9).elect();
-    const first = run.leader ?? "";
-    const [second = "", third = ""] = run.simulator.members.flatMap(({ id }) =>
-      id === first ? [] : id,
-    );
-    run.act({ kind: "crash", node: first }).act({ kind: "crash", node: third });
-    for (let count = 0; count < failures; count++)
-      run.act({ kind: "timeOut", node: second }).run(1);
-    run.act({ kind: "restart", node: third }).act({ kind: "timeOut", node: second }).elect(first);
-    return blocksOf(appendixOf(run.report()), "list")[0]?.items ?? [];
-  };
-  const gaps = (steps: readonly string[]) => steps.filter((step) => step.startsWith("…"));
-  assert.deepEqual([stepsWith(5).length, gaps(stepsWith(5))], [7, []]);
-  assert.deepEqual([stepsWith(6).length, stepsWith(6)[2]], [7, "… 2 more steps"]);
+test("the report says who led and when, and leaves the why to the student", () => {
+  const run = new ReportedRun(3, 9).elect();
+  const first = run.leader ?? "";
+  const second = run.act({ kind: "crash", node: first }).elect(first).leader ?? "";
+  run.act({ kind: "crash", node: second }).run(3000);
+  run.act({ kind: "restart", node: first }).elect(second);
+  run.act({ kind: "restart", node: second }).run(1000);
+  const report = run.report();
+  const text = [
+    ...report.sections.map(({ heading }) => heading),
+    ...blocksOf(report, "paragraph").map((block) => block.text),
+    ...blocksOf(report, "list").flatMap(({ items }) => items),
+  ].join(" ");
+  assert.match(text, /The first election.*Without a leader.*catches up in/);
+  assert.doesNotMatch(text, /timer|majority|too few|stored on|AppendEntries|§/i);
 });
 
-test("another program's failed elections are in the caption, and have no list of steps", () => {
+test("another program's failed elections are in the caption", () => {
   const observer = new ObservedRunBuilder();
   const members = observer.begin("TestFailures", 3).map((id) => ({ id, name: id, address: "" }));
   observer.elect("n0", 1, ["n1", "n2"]);
@@ -549,7 +548,6 @@ test("another program's failed elections are in the caption, and have no list of
   const observed = new History();
   for (const event of observer.events) observed.take(event);
   const appendix = appendixOf(defaultRun.report({ history: observed, members, about: null }));
-  assert.deepEqual(blocksOf(appendix, "list"), []);
   assert.match(
     blocksOf(appendix, "figure")[1]?.caption ?? "",
     /^No candidate wins terms 2 to 10\. n1 starts an election in term 11 but/,

@@ -213,6 +213,13 @@ test("a reload keeps the moves of a puzzle, and a page that has just opened remo
   );
 });
 
+test("on a phone, the first puzzle shows its first button without scrolling", async (context) => {
+  const open = await visitor(context, phone);
+  const { practice } = await practising(open(`${addressOf("server")}#puzzle=second-vote`));
+  const box = await practice.getByRole("button", { name: "Time Out" }).boundingBox();
+  assert(box !== null && box.y + box.height <= phone.viewport.height, JSON.stringify(box));
+});
+
 test("on a phone, the goal, a dead end and Undo stay in sight at the end of the board", async (context) => {
   const open = await visitor(context, phone);
   const { practice } = await practising(open(`${addressOf("server")}#puzzle=forgotten-vote`));

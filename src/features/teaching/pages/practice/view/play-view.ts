@@ -90,7 +90,12 @@ export function isPhone({ width, height }: PracticeViewContext["page"]): boolean
 function captionView(play: PlayState): TemplateResult {
   const { move, effects } = play.frame;
   const step = play.moves > 0 ? `Move ${play.moves}` : play.isFilm ? "Start" : "Your move";
-  return html`<section class="last-move" tabindex="0" aria-label="The last move">
+  const isAdvice = play.moves === 0 && !play.isFilm;
+  return html`<section
+    class=${isAdvice ? "last-move is-advice" : "last-move"}
+    tabindex="0"
+    aria-label="The last move"
+  >
     <p>
       <span class="step">${step}</span>
       ${move === "" ? adviceText(play) : html`<b>${move}</b>`}

@@ -189,9 +189,9 @@ export function isMajority(
   nodes: readonly string[],
 ): boolean {
   const { voters, outgoing } = configuration ?? noMembers;
-  const isMajority = (all: readonly string[]) =>
+  const isMajorityOf = (all: readonly string[]) =>
     all.filter((id) => nodes.includes(id)).length * 2 > all.length;
-  return isMajority(voters) && (outgoing.length === 0 || isMajority(outgoing));
+  return isMajorityOf(voters) && (outgoing.length === 0 || isMajorityOf(outgoing));
 }
 
 export function canTalk({ cuts }: TrueMoment, one: string, other: string): boolean {

@@ -11,7 +11,7 @@ import {
   type PracticeAnswers,
 } from "../answers/index.ts";
 import { areFromDifferentStudents, mergeLoadedAnswers } from "../practice/index.ts";
-import { onDroppedFile } from "../../../hosts/web/ui/dropped-files.ts";
+import { onDroppedFile, openAsDropped } from "../../../hosts/web/ui/dropped-files.ts";
 import { chooseFile, download } from "../../../hosts/web/ui/files.ts";
 import type { WebHost } from "../../../hosts/web/ui/host.ts";
 import type { BrowserAnswers } from "./browser-answers.ts";
@@ -51,8 +51,9 @@ export class AnswersFile {
   }
 
   async chooseAndLoad(): Promise<void> {
-    const file = await chooseFile([".json"]);
-    if (file !== undefined) await this.#load(file);
+    const file = await chooseFile([".json", ".html"]);
+    if (file === undefined) return;
+    await (/\.html?$/i.test(file.name) ? openAsDropped(file) : this.#load(file));
   }
 
   /** For a computer that the next student will use. Returns false if the student keeps them. */
@@ -61,7 +62,7 @@ export class AnswersFile {
     const isSure = await host.confirmed({
       question: "Remove your answers from this browser?",
       detail:
-        "Your name, your lab, your solved puzzles and your answers are then only in the files that you have downloaded.",
+        "Your name and your exercises are then only in the files that you have downloaded. Your lab and its answers are only in your lab report.",
       yes: "Remove",
     });
     if (!isSure) return false;

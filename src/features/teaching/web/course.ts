@@ -17,6 +17,7 @@ import {
 import { readEmbeddedPageData } from "../../../hosts/web/ui/embedded-page-data.ts";
 import { PageFrame } from "../../../hosts/web/ui/page-frame.ts";
 import type { BarItem } from "../../../hosts/web/window/bar.ts";
+import { isLabInFront } from "../../../hosts/web/window/simulation.ts";
 import type { WebContext } from "../../../hosts/web/window/web-context.ts";
 import { AnswersFile } from "./answers-file.ts";
 import { BrowserAnswers } from "./browser-answers.ts";
@@ -76,8 +77,15 @@ export class WebCourse {
       press: () => (this.#screen === null ? host.execute("raftLab.practise") : this.#reveal()),
       isCurrent: () => shell.front === "practice",
     };
+    // That file lacks the lab, whose download is the report.
+    shell.add({
+      area: "menu",
+      label: "Download My Answers",
+      icon: "desktop-download",
+      press: () => file.download(),
+      isOffered: () => !isLabInFront(context),
+    });
     for (const [label, icon, press] of [
-      ["Download My Answers", "desktop-download", () => file.download()],
       ["Load My Answers…", "folder-opened", () => file.chooseAndLoad()],
       ["Remove My Answers…", "trash", async () => (await file.remove()) && this.#removed.fire()],
     ] as const) {

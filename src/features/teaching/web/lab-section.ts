@@ -1,6 +1,6 @@
 import { onDroppedFile } from "../../../hosts/web/ui/dropped-files.ts";
 import type { BarItem } from "../../../hosts/web/window/bar.ts";
-import { showsOwnCluster } from "../../../hosts/web/window/simulation.ts";
+import { isLabInFront } from "../../../hosts/web/window/simulation.ts";
 import type { WebContext } from "../../../hosts/web/window/web-context.ts";
 import { embedLimits, htmlOfReport } from "../../../sources/saved/packed/index.ts";
 import type { WebCourse } from "./course.ts";
@@ -25,8 +25,7 @@ export class LabSection {
       label: "Your Lab",
       icon: "checklist",
       press: () => this.show(),
-      isCurrent: () =>
-        shell.front === "sheet" || (shell.front === "panel" && showsOwnCluster(context)),
+      isCurrent: () => isLabInFront(context),
       isOffered: () => this.#isOffered,
     };
     void course.packedTask().then((packed) => {

@@ -19,8 +19,15 @@ export function acceptDroppedFiles(page: Document): void {
     const file = event.dataTransfer?.files[0];
     if (file === undefined) return;
     event.preventDefault();
-    offerToTakers(file).catch(() => showNotice("error", `${file.name} could not be read.`, []));
+    void openAsDropped(file);
   });
+}
+
+/** A phone cannot drop a file, so a file that the user has chosen can take the same way. */
+export function openAsDropped(file: File): Promise<unknown> {
+  return offerToTakers(file).catch(() =>
+    showNotice("error", `${file.name} could not be read.`, []),
+  );
 }
 
 async function offerToTakers(file: File): Promise<void> {

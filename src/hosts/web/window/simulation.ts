@@ -63,9 +63,15 @@ export function addSimulationButtons(context: WebContext): void {
 }
 
 /** True if the panel has the cluster of the student's lab, or a branch of it. */
-export function showsOwnCluster({ lab, panel }: WebContext): boolean {
+function showsOwnCluster({ lab, panel }: WebContext): boolean {
   const shown = lab.runs.of(panel.run);
   return shown !== undefined && rootRunOf(shown) === ownRun(lab);
+}
+
+/** True while the page shows the student's lab. */
+export function isLabInFront(context: WebContext): boolean {
+  const { front } = context.shell;
+  return front === "sheet" || (front === "panel" && showsOwnCluster(context));
 }
 
 /** The address has an entry only once a node has got it. So the browser asks before a reload drops a waiting one. */

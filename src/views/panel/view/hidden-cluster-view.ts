@@ -21,7 +21,9 @@ export class HiddenClusterView implements View {
     if (cluster === undefined) return;
     const text = cluster.isPaused
       ? "These nodes are simulated. Your cluster is paused."
-      : "These nodes are simulated. Your cluster is still running.";
+      : document.body.classList.contains("in-browser")
+        ? "This is not your cluster, which waits for you."
+        : "These nodes are simulated. Your cluster is still running.";
     const goBack = () => this.#send({ kind: "showRun", id: cluster.id });
     this.element.ariaLabel = "Your cluster";
     render(

@@ -1,5 +1,6 @@
-import type { ChecklistAction } from "../../checklist/index.ts";
+import type { ChecklistAction, LabChecklist } from "../../checklist/index.ts";
 import { clusterCommandOf, isClusterAction } from "../../commands/checklist/index.ts";
+import type { Checklist, ChecklistButton } from "../../pages/checklist/index.ts";
 import type { LabTab } from "./lab-list.ts";
 
 type PageAction =
@@ -37,4 +38,20 @@ export function pageActionOf(action: ChecklistAction): PageAction | undefined {
         ? { kind: "command", ...clusterCommandOf(action), isOnCluster: true }
         : undefined;
   }
+}
+
+/** The list without the buttons that would only show the sheet that is in front already. */
+export function withoutButtonsTo(tab: LabTab, { checklist, actions }: LabChecklist): Checklist {
+  const isUseful = (button: ChecklistButton) => {
+    const action = actions.get(button.key);
+    if (tab === "cluster" || action === undefined || action.kind === "updateReport") return true;
+    const wanted = pageActionOf(action);
+    return wanted?.kind !== "tab" || wanted.tab !== tab;
+  };
+  const items = checklist.items.map(({ link, button, ...item }) => ({
+    ...item,
+    button: button !== null && isUseful(button) ? button : null,
+    ...(link !== undefined && isUseful(link) && { link }),
+  }));
+  return { ...checklist, items };
 }

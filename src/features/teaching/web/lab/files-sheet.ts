@@ -1,6 +1,7 @@
 import { html, nothing, type TemplateResult } from "lit";
 import { formatNodeOutputLine } from "../../../../run/node-output/index.ts";
 import { termColourNumber } from "../../../../trace/index.ts";
+import { currentClusterStatus } from "../../checklist/index.ts";
 import type { LabCluster } from "./lab-cluster.ts";
 
 /** Of a longer text, only the end is shown. */
@@ -13,6 +14,8 @@ interface Line {
 
 /** Each node's `.log`, `.storage` and `.state_machine`, side by side. */
 export function filesSheet(cluster: LabCluster): TemplateResult {
+  const { watch, format } = cluster.running;
+  const { down } = currentClusterStatus(watch.view, format.nameOf);
   const columns = cluster.files().map(({ node, files, logStart }) => {
     const boxes = ([".log", ".storage", ".state_machine"] as const).map((ending) => {
       const { file, text } = files[ending] ?? { file: ending, text: undefined };
@@ -33,13 +36,13 @@ export function filesSheet(cluster: LabCluster): TemplateResult {
       );
     });
     return html`<section>
-      <h3>${node}</h3>
+      <h3>${down.includes(node) ? `${node} (crashed)` : node}</h3>
       ${boxes}
     </section>`;
   });
   return html`<h2>The nodes' files</h2>
     <p class="muted">
-      ${"Real nodes would have written these files. The colour of a line is that of its term."}
+      ${"Real nodes would have written these files. The colour of a line is that of its term. An empty command is the no-op with which a leader begins."}
     </p>
     <div class="node-columns">${columns}</div>`;
 }

@@ -81,20 +81,24 @@ async function practiceIn(bytes: Uint8Array): Promise<PracticeAnswers | undefine
   }
 }
 
-/** The lab in the browser together with that of a report. What the student has typed in the browser stays. */
-export function withReportedLab(
-  own: StoredLab,
-  reported: StoredLab,
-  takesCluster: boolean,
-): StoredLab {
-  const typed = own.answers.filter(({ answer }) => answer.trim() !== "");
-  const added = reported.answers.filter(({ question }) =>
+/** What the student has typed into two copies of a lab. Where both have a text, that of `first` stays. */
+export function mergedTexts(
+  first: StoredLab,
+  second: StoredLab,
+): Pick<StoredLab, "studentNumber" | "answers"> {
+  const typed = first.answers.filter(({ answer }) => answer.trim() !== "");
+  const added = second.answers.filter(({ question }) =>
     typed.every((each) => each.question !== question),
   );
   return {
-    ...own,
-    cluster: takesCluster ? reported.cluster : own.cluster,
-    studentNumber: own.studentNumber || reported.studentNumber,
+    studentNumber: first.studentNumber || second.studentNumber,
     answers: [...typed, ...added],
   };
+}
+
+export function differingAnswerCount(own: StoredLab, reported: StoredLab): number {
+  return own.answers.filter(({ question, answer }) => {
+    const other = reported.answers.find((each) => each.question === question);
+    return other !== undefined && answer.trim() !== "" && answer.trim() !== other.answer;
+  }).length;
 }

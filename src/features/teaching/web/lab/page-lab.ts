@@ -1,7 +1,8 @@
 import { render } from "lit";
+import { counted } from "../../../../cluster/index.ts";
 import { calledBy, ownRun } from "../../../../commands/index.ts";
 import { download } from "../../../../hosts/web/ui/files.ts";
-import { showsOwnCluster } from "../../../../hosts/web/window/simulation.ts";
+import { isLabInFront } from "../../../../hosts/web/window/simulation.ts";
 import type { WebContext } from "../../../../hosts/web/window/web-context.ts";
 import {
   answersFileName,
@@ -15,11 +16,11 @@ import { markPracticeEvidence, type MarkedRequirement, type Task } from "../../m
 import type { Checklist, ChecklistRequest } from "../../pages/checklist/index.ts";
 import type { PackedTask } from "../../practice/index.ts";
 import type { WebCourse } from "../course.ts";
-import { pageActionOf } from "./checklist-commands.ts";
+import { pageActionOf, withoutButtonsTo } from "./checklist-commands.ts";
 import { filesSheet, outputSheet } from "./files-sheet.ts";
 import type { LabCluster } from "./lab-cluster.ts";
 import { LabList, type LabTab } from "./lab-list.ts";
-import { readLabReport, withReportedLab, writeLabReport } from "./lab-report.ts";
+import { differingAnswerCount, mergedTexts, readLabReport, writeLabReport } from "./lab-report.ts";
 import { labTaskOf } from "./lab-task.ts";
 import { OpenLab } from "./open-lab.ts";
 import { reportFileName, reportSheet, type ReportFormActions } from "./report-sheet.ts";
@@ -87,7 +88,7 @@ export class PageLab {
     this.#lab = new OpenLab(context, course.labKey, this.#size);
     this.#list = new LabList(shell.containers.list, {
       onRequest: (request) => void this.#do(request),
-      onTab: (tab) => void this.#showTab(tab),
+      onTab: (tab) => void this.#goTo(tab),
     });
     const draw = () => this.#draw();
     for (const listen of [
@@ -128,12 +129,16 @@ export class PageLab {
     const own = this.#lab.current?.stored;
     if (own === undefined) return;
     const takesCluster = await this.#prefersReported(own, read.stored);
-    const merged = withReportedLab(this.#lab.current?.stored ?? own, read.stored, takesCluster);
+    const takesAnswers = await this.#prefersReportedAnswers(own, read.stored);
+    const now = this.#lab.current?.stored ?? own;
+    const [first, second] = takesAnswers ? [read.stored, now] : [now, read.stored];
+    const cluster = takesCluster ? read.stored.cluster : now.cluster;
+    const merged = { ...now, ...mergedTexts(first, second), cluster };
     if (!takesCluster) this.#lab.change(() => merged);
     else if (!(await this.#lab.replace(merged)))
       return void host.refuse("The cluster of this report is too large to continue.");
     await this.show();
-    host.showDoneStatus(takesCluster ? "Your lab is loaded." : "Your answers are loaded.");
+    host.showDoneStatus("Your report is loaded.");
   }
 
   async #prefersReported(
@@ -150,13 +155,29 @@ export class PageLab {
     });
   }
 
+  async #prefersReportedAnswers(own: StoredLab, reported: StoredLab): Promise<boolean> {
+    const count = differingAnswerCount(own, reported);
+    if (count === 0) return false;
+    const items = [
+      { label: "Keep the Answers in This Browser" },
+      { label: "Use the Report's Answers" },
+    ];
+    const title = `The report has other text in ${counted(count, "answer")}`;
+    const chosen = await this.#context.host.pickOne({
+      title,
+      placeholder: "",
+      items,
+      active: items[0],
+    });
+    return chosen === items[1];
+  }
+
   get #size(): number {
     return Math.max(this.#task.nodes, 3);
   }
 
   get #isShown(): boolean {
-    const { front, isSlide } = this.#context.shell;
-    return front === "sheet" || (front === "panel" && !isSlide && showsOwnCluster(this.#context));
+    return isLabInFront(this.#context) && !this.#context.shell.isSlide;
   }
 
   async #showTab(tab: LabTab): Promise<boolean> {
@@ -172,6 +193,14 @@ export class PageLab {
     if (tab !== "cluster") this.#sheet = tab;
     shell.toFront(tab === "cluster" ? "panel" : "sheet");
     this.#draw();
+    return true;
+  }
+
+  /** On a phone, what the student has asked for lies below the list. */
+  async #goTo(tab: LabTab): Promise<boolean> {
+    if (!(await this.#showTab(tab))) return false;
+    const { panel, sheet } = this.#context.shell.containers;
+    (tab === "cluster" ? panel : sheet).scrollIntoView({ block: "nearest" });
     return true;
   }
 
@@ -191,9 +220,12 @@ export class PageLab {
     if (this.#shown === undefined || action?.kind === "openStep") return await this.show();
     const wanted = action && pageActionOf(action);
     if (wanted === undefined) return undefined;
-    if (wanted.kind === "tab") return await this.#showTab(wanted.tab);
+    if (wanted.kind === "tab") {
+      const isShown = await this.#goTo(wanted.tab);
+      return isShown && action?.kind === "updateReport" ? await this.#download() : undefined;
+    }
     if (!wanted.isOnCluster) return await this.#context.host.execute(wanted.id);
-    await this.show();
+    await this.#goTo("cluster");
     return await this.#context.host.execute(wanted.id, wanted.given, calledBy("panel"));
   }
 
@@ -223,7 +255,8 @@ export class PageLab {
         return signal.aborted ? undefined : written;
       });
       if (html === undefined) return;
-      download(reportFileName, "text/html", html);
+      if (download(reportFileName, "text/html", html))
+        host.showDoneStatus(`${reportFileName} is downloaded.`);
       this.#lab.change((lab) => ({ ...lab, report }));
     } catch (error) {
       host.output.error(error);
@@ -304,7 +337,7 @@ export class PageLab {
     }));
     const opens = this.#stepToOpen !== undefined && { opens: this.#stepToOpen };
     this.#list.show(
-      { ...shown.checklist, ...opens, pressed: [...this.#pressed] },
+      { ...withoutButtonsTo(tab, shown), ...opens, pressed: [...this.#pressed] },
       shown.summary,
       tab,
     );

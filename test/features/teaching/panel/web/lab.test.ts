@@ -80,6 +80,17 @@ for (const origin of origins) {
 
     await page.getByLabel("Student number").fill("12");
     await student.list.getByText("The report is out of date").waitFor();
+    await page.locator("textarea").last().fill("Another thought");
+    const [chooser] = await Promise.all([
+      page.waitForEvent("filechooser"),
+      chooseInMenu(page, "Load My Answers…"),
+    ]);
+    await chooser.setFiles(join(siteFolder, origin, "Anna Berg", "lab-report.html"));
+    await page.getByRole("button", { name: "Continue This Lab" }).click();
+    await page.getByRole("button", { name: "Use the Report's Answers" }).click();
+    await page.getByText("Your report is loaded.").waitFor();
+    await student.show("Report");
+    assert.match(await page.locator("textarea").last().inputValue(), /^About agree/);
 
     const other = await newStudent(context);
     await continueFrom(other, report);

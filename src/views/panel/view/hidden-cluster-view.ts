@@ -22,7 +22,7 @@ export class HiddenClusterView implements View {
     const text = cluster.isPaused
       ? "These nodes are simulated. Your cluster is paused."
       : document.body.classList.contains("in-browser")
-        ? "This is not your cluster, which waits for you."
+        ? "Your own cluster waits until you return."
         : "These nodes are simulated. Your cluster is still running.";
     const goBack = () => this.#send({ kind: "showRun", id: cluster.id });
     this.element.ariaLabel = "Your cluster";

@@ -28,7 +28,7 @@ export interface SimulatedLab {
 }
 
 const hint =
-  "To change your name or an answer, drop this file on the page of your lab, and write the report again.";
+  "To change your name or an answer, pick this file with Load My Answers in the page of your lab, and download the report again.";
 
 /** The HTML of the report. It is made from the very run that it embeds. */
 export async function simulatedLabReport(

@@ -78,6 +78,8 @@ export class PageLab {
   /** The name as it stands in its field, while the student types it. */
   #typedName: string | undefined;
   #isWriting = false;
+  /** Where the page has scrolled to for a button of the list. */
+  #scrolledTo: number | undefined;
 
   constructor(context: WebContext, course: WebCourse, task: Task, isTeachersTask: boolean) {
     const { shell, panel } = context;
@@ -198,9 +200,13 @@ export class PageLab {
 
   /** On a phone, what the student has asked for lies below the list. */
   async #goTo(tab: LabTab): Promise<boolean> {
+    const before = this.#shown?.summary;
     if (!(await this.#showTab(tab))) return false;
+    // The files tick their step at once, and its question must stay in sight.
+    if (this.#shown?.summary !== before) return true;
     const { panel, sheet } = this.#context.shell.containers;
     (tab === "cluster" ? panel : sheet).scrollIntoView({ block: "nearest" });
+    this.#scrolledTo = scrollY;
     return true;
   }
 
@@ -315,9 +321,15 @@ export class PageLab {
     if (!isShown) return;
     if (current !== undefined) return this.#drawLab(current.stored, current.cluster);
     if (this.#lab.isBusy) return;
+    if (this.#shown !== undefined) this.#revealList();
     this.#shown = undefined;
     this.#list.show(inOtherTab, "", "cluster");
     shell.toFront("panel");
+  }
+
+  #revealList(): void {
+    this.#scrolledTo = undefined;
+    this.#context.shell.containers.list.scrollIntoView({ block: "nearest" });
   }
 
   #drawLab(stored: StoredLab, cluster: LabCluster): void {
@@ -329,12 +341,15 @@ export class PageLab {
       areLogsWorthSeeing(progress) && (tab === "files" || stored.cluster.hasSeenLogs);
     if (hasSeenLogs !== stored.cluster.hasSeenLogs)
       return this.#lab.change((each) => ({ ...each, cluster: { ...each.cluster, hasSeenLogs } }));
+    const before = this.#shown?.summary;
     const shown = (this.#shown = createChecklist(progress, {
       ...clusterSituation(lab),
       isTourTaken: this.#marked.answers.lessons.includes("tour"),
       hasSubmitted: stored.cluster.actions.some(({ action }) => action.kind === "submit"),
       seenLogs: hasSeenLogs ? progress.logs : [],
     }));
+    // A step that is done asks its question. If the student has scrolled since, the page stays where it is.
+    if (shown.summary !== before && this.#scrolledTo === scrollY) this.#revealList();
     const opens = this.#stepToOpen !== undefined && { opens: this.#stepToOpen };
     this.#list.show(
       { ...withoutButtonsTo(tab, shown), ...opens, pressed: [...this.#pressed] },

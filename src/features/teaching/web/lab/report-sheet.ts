@@ -79,7 +79,7 @@ export function reportSheet(form: ReportForm, actions: ReportFormActions): Templ
         ${icon("desktop-download")}${`Download ${reportFileName}`}
       </button>
       <p role="status">
-        ${form.status || "The report has your answers, your run and your exercises. This page sends nothing to your teacher."}
+        ${form.status || "This page sends nothing to your teacher. To go on in another browser, pick your report there with Load My Answers in the menu."}
       </p>
     </div>
   </form>`;

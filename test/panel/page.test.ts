@@ -377,6 +377,7 @@ test("Cancel stays in sight beside the waiting entries, at any width", async () 
       ...update.picture,
       source: { ...source, waitingEntries: { first: "balance=100", count: 3 } },
       nodes: nodes.map((node) => ({ ...node, role: "follower" as const })),
+      facts: { ...update.picture.facts, leader: null, staleLeaders: [] },
     };
     await post({ ...update, picture });
     const cancel = page.getByRole("button", { name: "Cancel" });

@@ -55,7 +55,11 @@ export const headlineOracles: Record<HeadlineClaim, Oracle<ShownNote>> = {
       where === "at"
         ? entry?.kind === "command" && entry.command.includes(`"y": "${turn}"`)
         : text.includes(` ${fate},`) && entry?.term === lastRow?.entry?.term;
-    return text.startsWith(name) && / committed/.test(fate) && index <= now.commitIndex && isThere;
+    // The index tells the entry from others with its command, so its term is left out.
+    const command = name.replace(/ \(term.*/, "");
+    return (
+      text.startsWith(command) && / committed/.test(fate) && index <= now.commitIndex && isThere
+    );
   }),
   notAcceptedYet: of(
     ({ truth, now, text }) => !wasAppended(text, truth.run.events.slice(0, now.seq)),

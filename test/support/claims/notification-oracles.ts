@@ -101,12 +101,17 @@ export const notificationOracles: readonly (readonly [RegExp, Oracle<Told>])[] =
   [
     /^The read failed: the node had no leader/,
     (told) => {
-      const term = told.during[0]?.states.get(told.node ?? "")?.currentTerm;
-      return wasSo(
-        told,
-        ({ role, currentTerm }) =>
-          currentTerm !== term || (role.kind !== "leader" && believedLeader(role) === null),
-        told.node,
+      // A node that crashes while it saves a new term leaves no state with that term.
+      const hasNewTerm = told.events.some(
+        ({ kind, node }) => kind === "termChanged" && node === told.node,
+      );
+      return (
+        hasNewTerm ||
+        wasSo(
+          told,
+          ({ role }) => role.kind !== "leader" && believedLeader(role) === null,
+          told.node,
+        )
       );
     },
   ],

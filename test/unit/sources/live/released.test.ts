@@ -23,8 +23,8 @@ const files = await readdir(released, { recursive: true });
 const folders = files.filter((name) => basename(name) === "expected.json").map(dirname);
 assert(folders.length > 0);
 
-// The tests run at the same time, because they mostly wait for a leader.
-suite("opened by this version", { concurrency: true }, () => {
+// The tests mostly wait for a leader. But with all at once, a slow disk saves no vote before the next timeout.
+suite("opened by this version", { concurrency: 3 }, () => {
   for (const name of folders) {
     longTest(`${name.replace("\\", "/")} holds all that was acknowledged`, async (context) => {
       const stored = join(released, name);

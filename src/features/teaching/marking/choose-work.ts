@@ -47,11 +47,14 @@ export function chooseWork(works: readonly Work[], owner: Owner): ChosenWork | u
     ...(others.length === 0 ? [] : [`The points are for ${best.name}, not for ${listOf(others)}.`]),
     ...hiddenBy(best, works),
   ];
-  const doubt = doubtAboutChoice(best, current, owner);
+  const doubt = doubtAboutChoice(current, owner);
   return doubt === undefined ? { best, doubt: best.doubt, remarks } : { best, doubt, remarks: [] };
 }
 
-function doubtAboutChoice(best: Work, works: readonly Work[], owner: Owner): string | undefined {
+/** `works` begin with the best. An earlier work is not among them, so it raises no doubt even if it counts. */
+function doubtAboutChoice(works: readonly Work[], owner: Owner): string | undefined {
+  const [best] = works;
+  if (best === undefined) return undefined;
   const reports = works.filter(({ report }) => report !== null);
   const [first] = reports;
   const isBesideReport = (work: Work) =>

@@ -326,6 +326,18 @@ test("of several works, the best counts only if they are one student's, and it h
   );
 });
 
+test("a better cluster from before Start Over counts, although the newer one has something else", async (context) => {
+  const requirements = [
+    { id: "entries", points: 3 },
+    { id: "crash", points: 2 },
+  ] as const;
+  const folder = await folderWith(context, {
+    ...prefixed("earlier/2027-01-10 05-08-16/", labOf(8, 2001)),
+    ...Object.fromEntries(playedLab("crash n1").files),
+  });
+  assert.equal((await markSubmission(folder, { ...defaultTask, requirements })).points, 3);
+});
+
 test("a file that belongs to nobody is in the class's account", async (context) => {
   const folder = await folderWith(context, { ...prefixed("a/", fullMarks), "b.txt": "node1 led." });
   assert.deepEqual((await markClass(folder, defaultTask)).strays, ["b.txt"]);

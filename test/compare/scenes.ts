@@ -1,7 +1,8 @@
 import { execFile } from "node:child_process";
-import { mkdir, rm, writeFile } from "node:fs/promises";
+import { mkdir, readFile, rm, writeFile } from "node:fs/promises";
 import { join, relative } from "node:path";
 import { promisify } from "node:util";
+import * as v from "valibot";
 import { launchChromium } from "../../tools/setup/chromium.mjs";
 import { faultsOnPage } from "../panel/page-faults.ts";
 import { ScenePages } from "../panel/scenes/scene-pages.ts";
@@ -26,7 +27,8 @@ export function scenesPart(scenes: readonly Scene[]): Part {
   return { name: "scenes", readsFolders: false, compare: (versions) => compare(scenes, versions) };
 }
 
-async function compare(scenes: readonly Scene[], versions: Comparison): Promise<Section> {
+async function compare(asked: readonly Scene[], versions: Comparison): Promise<Section> {
+  const { scenes = [], newer = [] } = await splitByRelease(asked, versions.before);
   await rm(folder, { recursive: true, force: true });
   await mkdir(join(folder, "pictures"), { recursive: true });
   const pages = { before: await pagesOf("before", versions), now: await pagesOf("now", versions) };
@@ -51,12 +53,23 @@ async function compare(scenes: readonly Scene[], versions: Comparison): Promise<
     showProgress("");
     const changed = results.filter((each) => each !== undefined);
     if (changed.length > 0) await writeGallery(changed, folder, browser);
-    const [compared, details] = [views.length - failures.length, describe(changed)];
+    const compared = views.length - failures.length;
+    const names = newer.map(({ name }) => name).join(", ");
+    const details = paragraphs(describe(changed), names && `New since that release: ${names}.`);
     return { unit: "pictures of scenes", compared, changed: changed.length, details, failures };
   } finally {
     await browser.close();
     await rm(join(folder, "pages"), { recursive: true, force: true });
   }
+}
+
+/** The scenes that the earlier checkout can draw, and those that are newer. */
+async function splitByRelease(scenes: readonly Scene[], checkout: string) {
+  const manifest: unknown = JSON.parse(await readFile(join(checkout, "package.json"), "utf8"));
+  const { version } = v.parse(v.object({ version: v.string() }), manifest);
+  return Object.groupBy(scenes, ({ since = version }) =>
+    since.localeCompare(version, "en", { numeric: true }) > 0 ? "newer" : "scenes",
+  );
 }
 
 async function pagesOf(version: "before" | "now", versions: Comparison): Promise<ScenePages> {

@@ -32,6 +32,9 @@ const longTexts = [
   ".beat-words",
   ".outline-place *",
   "main:has(> .table)",
+  "main.checklist",
+  ".sheet-place",
+  ".sheet-place .lines",
 ].join();
 
 /** The lines in the order of the page. */

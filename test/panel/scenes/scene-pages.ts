@@ -24,10 +24,10 @@ export class ScenePages {
     return address;
   }
 
-  async #write({ name, source, link, prefersDetails = false }: Scene): Promise<string> {
+  async #write({ name, source, link, stored: given }: Scene): Promise<string> {
     await mkdir(this.#folder, { recursive: true });
     const file = join(this.#folder, `${name}.html`);
-    const stored = { "raftLab.prefersDetails": String(prefersDetails) };
+    const stored = { "raftLab.prefersDetails": "false", ...given };
     // The page's policy allows only its own scripts, but it does not apply to a script before it.
     const script = `<script>(${makeRepeatable.toString()})(${JSON.stringify(stored)})</script>`;
     const page = await this.#pageOf(source, file);

@@ -25,6 +25,7 @@ const sample = new Map<string, Screen>([
   ["tour-two-leaders", screens.phone],
   ["lesson-figure-8", screens.laptop],
   ["puzzle-election", screens.desktop],
+  ["lab-files", screens.phone],
   ["go-test-failed", screens.wide],
   ["report-of-runs", paper],
 ]);

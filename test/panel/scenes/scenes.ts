@@ -2,7 +2,7 @@
  * The scenes: fixed moments of everything that draws a cluster. The tests check that each one is whole, and
  * `npm run trial -- compare` shows it beside the same scene of another commit.
  *
- * A scene uses only released links, files and commands, so that an earlier release can show it too.
+ * A scene uses only released links, files and commands, so that each release that has its drawing can show it.
  */
 import { paper, screens, type Screen } from "./screens.ts";
 
@@ -14,8 +14,10 @@ export interface Scene {
   readonly source: SceneSource;
   /** The text after `#` in the page's address. */
   readonly link?: string;
-  /** The user has left Details switched on. */
-  readonly prefersDetails?: boolean;
+  /** What an earlier visit has left in `localStorage`. */
+  readonly stored?: Readonly<Record<string, string>>;
+  /** The first release that has this drawing, if it is newer than 0.12.0. */
+  readonly since?: string;
   /** The selectors of the elements that the user clicks, in this order. */
   readonly clicks?: readonly string[];
   /** The selector of an element that the page has only once it shows this scene. */
@@ -41,6 +43,8 @@ const experiment = [
   submit(17_000, { x: 3 }, "n2"),
 ];
 const noMajority = ["6000:crash:n1", "6100:crash:n2"];
+const withDetails = { "raftLab.prefersDetails": "true" };
+const catchUp = [...leaderCrash, submit(17_000, { x: 2 }), "19000:restart:n1"];
 
 export const scenes: readonly Scene[] = [
   { name: "front-page", source: { kind: "page" }, shows: `${sketch} .is-candidate` },
@@ -91,10 +95,10 @@ export const scenes: readonly Scene[] = [
   linked("branch", "lesson=commit&branch=60&seed=791&do=174:crash:n1,900:pause&at=end"),
   linked("branch-past", "lesson=commit&branch=60&seed=791&do=174:crash:n1,900:pause&at=70"),
 
-  { ...simulation("details", three, experiment, 19_000), prefersDetails: true },
+  { ...simulation("details", three, experiment, 19_000), stored: withDetails },
   {
     ...simulation("details-election", "seed=7&nodes=5&select=node:n3", ["8000:timeOut:n3"], 8400),
-    prefersDetails: true,
+    stored: withDetails,
   },
 
   simulation("slide-of-simulation", `${three}&slide`, noMajority, 14_000),
@@ -118,6 +122,11 @@ export const scenes: readonly Scene[] = [
     clicks: ["wake n1", "wake n3"].map((move) => `button.move[data-name*="${move}"]`),
   },
   linked("puzzle-figure-8", "puzzle=figure-8", ".ring-room .node"),
+
+  lab("lab-cluster", 1, leaderCrash, ".ring .is-down"),
+  lab("lab-files", 2, catchUp, ".node-columns .line"),
+  lab("lab-output", 3, catchUp, ".node-rows .line"),
+  lab("lab-report", 4, catchUp, ".report-form"),
 
   saved("go-test-failed", "7f486c4/1-traces/mistake.rafttrace"),
   saved("go-test-with-prints", "bc53a7f/1-traces/virtual.rafttrace"),
@@ -144,6 +153,22 @@ function simulation(name: string, settings: string, actions: readonly string[], 
 
 function linked(name: string, link: string, shows = ".log-table-row"): Scene {
   return { name, source: { kind: "page" }, link, shows };
+}
+
+/** The student comes back to their lab, and chooses the tab with this number. */
+function lab(name: string, tab: number, done: readonly string[], shows: string): Scene {
+  const actions = [...done, "26000:pause"];
+  const cluster = { seed: 7, nodes: 3, date: 0, actions, events: 0, hasSeenLogs: false };
+  const text = JSON.stringify({
+    version: 1,
+    cluster,
+    studentNumber: "",
+    answers: [],
+    report: null,
+  });
+  const stored = { "raftLab.practice.answers.lab": text };
+  const clicks = [`.list-tabs button:nth-of-type(${tab})`];
+  return { ...linked(name, "lab=1", shows), stored, clicks, since: "0.13.0" };
 }
 
 function saved(name: string, path: string): Scene {

@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { runsFewerCases } from "../../../support/case-count.ts";
+import { caseCount, runsFewerCases } from "../../../support/case-count.ts";
 import { longTest } from "../../../support/long-test.ts";
 import { checkStudent } from "../support/claims/check-student.ts";
 import {
@@ -9,14 +9,20 @@ import {
   statusOracles,
 } from "../support/claims/checklist-oracles.ts";
 import { ClaimTally } from "../support/claims/claim-tally.ts";
+import { EditorPlace } from "../support/claims/editor-place.ts";
+import type { LabPlaceKind } from "../support/claims/lab-place.ts";
+import { PagePlace } from "../support/claims/page-place.ts";
 import { rowOracles, summaryOracles } from "../support/claims/report-oracles.ts";
 
 // Every claim of the checklist and the report has an oracle in ../support/claims. This test asks them about the labs
 // of random students. A sentence that no oracle reads fails it, so a reworded one does not go unchecked.
 
-async function tallyOf(seeds: Iterable<number>): Promise<ClaimTally> {
+async function tallyOf(
+  seeds: Iterable<number>,
+  place: LabPlaceKind = EditorPlace,
+): Promise<ClaimTally> {
   const tally = new ClaimTally();
-  for (const seed of seeds) await checkStudent(seed, tally);
+  for (const seed of seeds) await checkStudent(seed, place, tally);
   return tally;
 }
 
@@ -49,3 +55,12 @@ longTest(
     assert.deepEqual([...falseClaims.values(), ...untested.map((kind) => `never: ${kind}`)], []);
   },
 );
+
+longTest("students in the web page are told only what is true", async (context) => {
+  const count = Number(process.env["RAFT_LAB_SEEDS"] ?? caseCount(42));
+  const { counts, falseClaims } = await tallyOf(Array(count).keys(), PagePlace);
+  if (!runsFewerCases) context.diagnostic([...counts].map((each) => each.join(" ")).join(", "));
+  const kinds = ["hand in ready", "hand in stale", "filesAgree", "simulated", "sameFile"];
+  const untested = kinds.filter((kind) => !counts.has(kind));
+  assert.deepEqual([...falseClaims.values(), ...untested.map((kind) => `never: ${kind}`)], []);
+});

@@ -27,14 +27,13 @@ export interface SimulatedLab {
   readonly stored: string;
 }
 
+export type DrawAll = (requests: readonly PictureRequest[]) => Promise<readonly DrawnPicture[]>;
+
 const hint =
   "To change your name or an answer, pick this file with Load My Answers in the page of your lab, and download the report again.";
 
 /** The HTML of the report. It is made from the very run that it embeds. */
-export async function simulatedLabReport(
-  lab: SimulatedLab,
-  drawAll: (requests: readonly PictureRequest[]) => Promise<readonly DrawnPicture[]>,
-): Promise<string> {
+export async function simulatedLabReport(lab: SimulatedLab, drawAll: DrawAll): Promise<string> {
   const { run, practice: answers, practiceTask, questions } = lab;
   // A page draws in a thread, so the pictures are filled in afterwards.
   const blanks = new Map<PictureRequest, DrawnPicture>();

@@ -1,4 +1,3 @@
-import { drawInThread } from "../../../../hosts/web/ui/draw-in-thread.ts";
 import {
   CannotUnpack,
   embeddedFiles,
@@ -13,7 +12,7 @@ import {
 } from "../../answers/index.ts";
 import { isPracticeOnly } from "../../marking/index.ts";
 import { fieldsIn } from "../../report/index.ts";
-import { simulatedLabReport } from "../../report/simulated/index.ts";
+import { simulatedLabReport, type DrawAll } from "../../report/simulated/index.ts";
 import type { LabCluster } from "./lab-cluster.ts";
 import { parseLab, serializeLab, type StoredLab } from "./stored-lab.ts";
 import type { PageLabState } from "./page-lab-state.ts";
@@ -23,6 +22,7 @@ export async function writeLabReport(
   { task, stored, name }: PageLabState,
   cluster: LabCluster,
   practice: PracticeAnswers,
+  drawAll: DrawAll,
 ): Promise<string> {
   const fields = [
     { kind: "name", label: "", text: name.trim() } as const,
@@ -48,7 +48,7 @@ export async function writeLabReport(
   const { questions, practice: practiceTask } = task;
   return await simulatedLabReport(
     { run, questions, fields, practice, practiceTask, stored: withoutTexts },
-    drawInThread,
+    drawAll,
   );
 }
 

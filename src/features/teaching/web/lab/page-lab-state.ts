@@ -1,17 +1,22 @@
+import type { Lab } from "../../../../commands/index.ts";
 import { nameKey } from "../../answers/index.ts";
 import {
+  createChecklist,
   isOfOtherCluster,
   lacksCatchUp,
   simulatedLabProgress,
   sumOf,
+  type LabChecklist,
   type LabProgress,
   type ReportProgress,
 } from "../../checklist/index.ts";
+import { clusterSituation } from "../../commands/checklist/index.ts";
 import type { MarkedRequirement, Task } from "../../marking/index.ts";
 import { isAboutOwnCluster, labQuestions, normalizeQuestion } from "../../report/index.ts";
 import type { LabCluster } from "./lab-cluster.ts";
-import { reportFileName } from "./report-sheet.ts";
-import { clusterIdOf, labLimits, type StoredLab } from "./stored-lab.ts";
+import { clusterIdOf, labLimits, type StoredCluster, type StoredLab } from "./stored-lab.ts";
+
+export const reportFileName = "lab-report.html";
 
 /** All that decides how far a student is, apart from their cluster. */
 export interface PageLabState {
@@ -33,6 +38,20 @@ export function pageLabProgress(lab: PageLabState, cluster: LabCluster): LabProg
     report: reportProgressOf(lab),
   };
   return simulatedLabProgress(work, cluster.runs(), cluster.logs());
+}
+
+export function pageChecklist(
+  progress: LabProgress,
+  { actions, hasSeenLogs }: StoredCluster,
+  lab: Lab,
+  isTourTaken: boolean,
+): LabChecklist {
+  return createChecklist(progress, {
+    ...clusterSituation(lab),
+    isTourTaken,
+    hasSubmitted: actions.some(({ action }) => action.kind === "submit"),
+    seenLogs: hasSeenLogs ? progress.logs : [],
+  });
 }
 
 /** The questions of the report, with their answers. */

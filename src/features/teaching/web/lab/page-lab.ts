@@ -1,6 +1,7 @@
 import { render } from "lit";
 import { counted } from "../../../../cluster/index.ts";
 import { calledBy, ownRun } from "../../../../commands/index.ts";
+import { drawInThread } from "../../../../hosts/web/ui/draw-in-thread.ts";
 import { download } from "../../../../hosts/web/ui/files.ts";
 import { isLabInFront } from "../../../../hosts/web/window/simulation.ts";
 import type { WebContext } from "../../../../hosts/web/window/web-context.ts";
@@ -10,8 +11,7 @@ import {
   withStudentName,
   type PracticeAnswers,
 } from "../../answers/index.ts";
-import { areLogsWorthSeeing, createChecklist, type LabChecklist } from "../../checklist/index.ts";
-import { clusterSituation } from "../../commands/checklist/index.ts";
+import { areLogsWorthSeeing, type LabChecklist } from "../../checklist/index.ts";
 import { markPracticeEvidence, type MarkedRequirement, type Task } from "../../marking/index.ts";
 import type { Checklist, ChecklistRequest } from "../../pages/checklist/index.ts";
 import type { PackedTask } from "../../practice/index.ts";
@@ -23,11 +23,13 @@ import { LabList, type LabTab } from "./lab-list.ts";
 import { differingAnswerCount, mergedTexts, readLabReport, writeLabReport } from "./lab-report.ts";
 import { labTaskOf } from "./lab-task.ts";
 import { OpenLab } from "./open-lab.ts";
-import { reportFileName, reportSheet, type ReportFormActions } from "./report-sheet.ts";
+import { reportSheet, type ReportFormActions } from "./report-sheet.ts";
 import { clusterIdOf, containsMovesOf, newCluster, type StoredLab } from "./stored-lab.ts";
 import {
   askedQuestions,
+  pageChecklist,
   pageLabProgress,
+  reportFileName,
   reportRecordOf,
   withTypedAnswer,
   type PageLabState,
@@ -257,7 +259,12 @@ export class PageLab {
     this.#isWriting = true;
     try {
       const html = await host.withProgressIfLong("Writing your report", async (signal) => {
-        const written = await writeLabReport(student, current.cluster, this.#marked.answers);
+        const written = await writeLabReport(
+          student,
+          current.cluster,
+          this.#marked.answers,
+          drawInThread,
+        );
         return signal.aborted ? undefined : written;
       });
       if (html === undefined) return;
@@ -342,12 +349,8 @@ export class PageLab {
     if (hasSeenLogs !== stored.cluster.hasSeenLogs)
       return this.#lab.change((each) => ({ ...each, cluster: { ...each.cluster, hasSeenLogs } }));
     const before = this.#shown?.summary;
-    const shown = (this.#shown = createChecklist(progress, {
-      ...clusterSituation(lab),
-      isTourTaken: this.#marked.answers.lessons.includes("tour"),
-      hasSubmitted: stored.cluster.actions.some(({ action }) => action.kind === "submit"),
-      seenLogs: hasSeenLogs ? progress.logs : [],
-    }));
+    const isTourTaken = this.#marked.answers.lessons.includes("tour");
+    const shown = (this.#shown = pageChecklist(progress, stored.cluster, lab, isTourTaken));
     // A step that is done asks its question. If the student has scrolled since, the page stays where it is.
     if (shown.summary !== before && this.#scrolledTo === scrollY) this.#revealList();
     const opens = this.#stepToOpen !== undefined && { opens: this.#stepToOpen };

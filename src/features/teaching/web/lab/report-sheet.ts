@@ -1,6 +1,7 @@
 import { html, nothing, type TemplateResult } from "lit";
 import { icon } from "../../../../hosts/web/ui/icon.ts";
 import { answerLimits } from "../../answers/index.ts";
+import { reportFileName } from "./page-lab-state.ts";
 import { labLimits } from "./stored-lab.ts";
 
 export interface ReportForm {
@@ -24,8 +25,6 @@ export interface ReportFormActions {
   typeAnswer(question: string, answer: string): void;
   download(): void;
 }
-
-export const reportFileName = "lab-report.html";
 
 /** What the student types into the report, and the button that downloads it. */
 export function reportSheet(form: ReportForm, actions: ReportFormActions): TemplateResult {

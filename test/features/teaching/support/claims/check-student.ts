@@ -5,17 +5,14 @@ import { reportScorer } from "../../../../../src/features/teaching/checklist/nod
 import { markSubmission } from "../../../../../src/features/teaching/marking/node/index.ts";
 import { checkList } from "./checklist-oracles.ts";
 import type { ClaimTally } from "./claim-tally.ts";
+import type { LabPlaceKind } from "./lab-place.ts";
 import { RandomStudent } from "./random-student.ts";
 import { checkReport } from "./report-oracles.ts";
 
 /** The report has just been written, so `mark` must prove every point that the student is shown. */
-async function checkPoints(
-  student: RandomStudent,
-  report: string,
-  tally: ClaimTally,
-): Promise<void> {
+async function checkPoints(student: RandomStudent, tally: ClaimTally): Promise<void> {
   const { progress } = await student.list();
-  const { points: proven } = await markSubmission(report, progress.task);
+  const { points: proven } = await markSubmission(student.place.reportFile, progress.task);
   const shown = {
     "the list": progress.requirements,
     "the saved report": progress.report === null ? [] : [progress.report],
@@ -28,16 +25,20 @@ async function checkPoints(
 }
 
 /** Lets the student of a seed do the lab, and checks everything that they are told. */
-export async function checkStudent(seed: number, tally: ClaimTally): Promise<void> {
+export async function checkStudent(
+  seed: number,
+  Place: LabPlaceKind,
+  tally: ClaimTally,
+): Promise<void> {
   const workspace = await mkdtemp(join(tmpdir(), "raft-lab-student-"));
-  const student = new RandomStudent(seed, workspace);
+  const student = new RandomStudent(seed, new Place(seed, workspace));
   tally.seed = seed;
   try {
     await student.work(
       () => checkList(student, tally),
       async () => {
         await checkReport(student, tally);
-        await checkPoints(student, join(workspace, "lab-report.html"), tally);
+        await checkPoints(student, tally);
       },
     );
   } finally {

@@ -98,7 +98,7 @@ export const statusOracles: Record<StatusKind, SentenceOracle<Looking>> = {
   fewEntries: [
     /^Your entries on every node: (\d+) of (\d+)/,
     ({ truth, student }, count, wanted) =>
-      truth.countOnAll === Number(count) && student.entriesOfTask === Number(wanted),
+      truth.countOnAll === Number(count) && student.place.entriesOfTask === Number(wanted),
   ],
   downAndLacking: [
     /^(\S+) is still down, so it lacks entry (\d+)/,
@@ -226,7 +226,7 @@ export const tickOracles: Record<
   entries({ truth, student }, title) {
     const count = Number(/\d+/.exec(title)?.[0] ?? 1);
     if (truth.countOnAll < count) return false;
-    if (student.entriesOfTask !== undefined && truth.names.length < 4) return false;
+    if (student.place.entriesOfTask !== undefined && truth.names.length < 4) return false;
     if (!title.includes("a crashed node catch up"))
       return student.program === "own" ? undefined : true;
     return truth.hasCaughtUp() || (truth.hasCaughtUp(truth.lacks) ? undefined : false);
@@ -256,6 +256,7 @@ function lacksOf({ student, items }: Looking) {
   const isComplete =
     report !== undefined &&
     student.hasName &&
+    !student.hasEdits &&
     missing.length + unconfirmed.length + unanswered === 0;
   const hasNewTick = missing.some(({ state }) => state === "done");
   return { missing, unconfirmed, unanswered, isComplete, isOfEarlier, hasNewTick };
@@ -265,7 +266,7 @@ function lacksOf({ student, items }: Looking) {
 export const handInOracles: Record<HandIn["kind"], (looking: Looking) => boolean | undefined> = {
   noReport: ({ student }) => student.report === undefined,
   // Points can also be gained without a tick.
-  stale: (at) => lacksOf(at).missing.length > 0,
+  stale: (at) => lacksOf(at).missing.length > 0 || at.student.hasEdits,
   incomplete: (at) => !lacksOf(at).isComplete && !lacksOf(at).hasNewTick,
   earlier: (at) => lacksOf(at).isComplete && lacksOf(at).isOfEarlier,
   ready: (at) => lacksOf(at).isComplete && !lacksOf(at).isOfEarlier,

@@ -416,9 +416,13 @@ export const sectionOracles: Record<SectionKind, Oracles | null> = {
     source: explains(
       "The nodes (?:talk over|are the).*|Raft Lab (?:inferred|saw only).*|The lines of node output.*",
     ),
+    simulated: reads("The cluster is simulated", ({ student }) => student.place.isWebPage),
     timing: reads(
       "The heartbeat interval is # ms, and the election timeout is # to # ms",
-      (_, ...millis) => millis.join() === "600,1200,2400",
+      ({ student }, ...millis) => {
+        const { heartbeatMillis, electionTimeoutMillis: timeout } = student.place.network.timing;
+        return millis.join() === [heartbeatMillis, timeout.min, timeout.max].join();
+      },
     ),
     lasts: reads(
       "The run lasts D",

@@ -6,16 +6,18 @@ import type { RunInMemory } from "../../../../../src/features/teaching/checklist
 import type { Persistent } from "../../../../../src/raft/index.ts";
 import { History } from "../../../../../src/run/history/index.ts";
 import { ClusterHistoryStorage, saveRun } from "../../../../../src/sources/saved/index.ts";
-import { fairWeather, Simulator } from "../../../../../src/sources/simulator/index.ts";
+import {
+  Simulator,
+  type Script,
+  type SimulatorOptions,
+  type TimedAction,
+} from "../../../../../src/sources/simulator/index.ts";
 import { scriptEndAction, type TraceEvent } from "../../../../../src/trace/index.ts";
 import { WrittenCluster } from "../../../../logs/written-cluster.ts";
 import { leaderAt, nameOfId, TrueCluster, type Fault } from "./true-cluster.ts";
 
 /** Whose nodes the student runs. Of `raftos` we get the messages and the files, and of `own` only the messages. */
 export type Program = "ours" | "raftos" | "own";
-
-const timing = { electionTimeoutMillis: { min: 1200, max: 2400 }, heartbeatMillis: 600 };
-const weather = { ...fairWeather, delay: { min: 30, max: 150 } };
 
 /** The events that the messages of another program show. */
 const observable = new Set<TraceEvent["kind"]>([
@@ -32,7 +34,10 @@ const observable = new Set<TraceEvent["kind"]>([
   "allHealed",
 ]);
 
+export type Network = Pick<SimulatorOptions, "timing" | "weather">;
+
 interface ClusterOptions {
+  readonly network: Network;
   readonly program: Program;
   readonly size: number;
   readonly seed: number;
@@ -57,7 +62,7 @@ export class StudentCluster {
   #isRunning = false;
   #runs = 0;
   #cutOff: readonly string[] = [];
-  #actions = 0;
+  readonly #actions: TimedAction[] = [];
   /** The writes that each node has begun and not finished. */
   readonly #writes = new Map<string, number>();
 
@@ -69,6 +74,13 @@ export class StudentCluster {
 
   get isRunning(): boolean {
     return this.#isRunning;
+  }
+
+  /** What repeats the first run up to now, and pauses it there. */
+  get script(): Script & { readonly seed: number } {
+    const { eventCount } = this.#simulator ?? assert.fail();
+    const actions = [...this.#actions, this.#timed({ kind: "pause" })];
+    return { seed: 100 * this.#options.seed, actions, events: eventCount + 1 };
   }
 
   /** As the extension gives it to the list. */
@@ -85,7 +97,7 @@ export class StudentCluster {
 
   /** With `keepsDown`, as Continue does it. Otherwise as Start Every Node. */
   async start(keepsDown = false): Promise<void> {
-    const { size, seed, folder, program } = this.#options;
+    const { size, seed, folder, program, network } = this.#options;
     const before = this.#simulator;
     const ids = before?.members.map(({ id }) => id) ?? [];
     const down = keepsDown ? ids.filter((id) => before?.stateOf(id) === undefined) : [];
@@ -95,8 +107,7 @@ export class StudentCluster {
     const simulator = new Simulator({
       seed: 100 * seed + this.#runs++,
       size,
-      timing,
-      weather,
+      ...network,
       saved,
     });
     [this.#simulator, this.#cutOff, this.history] = [simulator, [], new History()];
@@ -208,9 +219,16 @@ export class StudentCluster {
     this.#act(action, id);
   }
 
-  #act(action: Action, id = `a${this.#actions++}`): void {
+  #act(action: Action, id = `a${this.#actions.length}`): void {
+    this.#actions.push(this.#timed(action));
     this.#simulator?.act(id, action);
     this.wait(0);
+  }
+
+  #timed(action: Action): TimedAction {
+    const simulator = this.#simulator ?? assert.fail();
+    const { time, stepsAtTime } = simulator.positionAt(simulator.now);
+    return { time, stepsAtTime, action };
   }
 
   #take(event: TraceEvent): void {

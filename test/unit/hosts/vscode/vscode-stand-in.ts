@@ -1,11 +1,17 @@
-import { register } from "node:module";
+import { registerHooks } from "node:module";
+
+let hooks: unknown;
 
 /**
  * Replaces the module `vscode`, which exists only in VS Code, by the little that tests need. Call
  * this before a dynamic import of a file that imports `vscode`.
  */
 export function standInForVscode(): void {
-  register(dataUrl(hooks));
+  const url = `data:text/javascript,${encodeURIComponent(vscode)}`;
+  hooks ??= registerHooks({
+    resolve: (specifier, context, nextResolve) =>
+      specifier === "vscode" ? { url, shortCircuit: true } : nextResolve(specifier, context),
+  });
 }
 
 const vscode = `
@@ -63,14 +69,3 @@ const vscode = `
     }
   }
 `;
-
-const hooks = `
-  export async function resolve(specifier, context, nextResolve) {
-    if (specifier !== "vscode") return nextResolve(specifier, context);
-    return { url: ${JSON.stringify(dataUrl(vscode))}, shortCircuit: true };
-  }
-`;
-
-function dataUrl(source: string): string {
-  return `data:text/javascript,${encodeURIComponent(source)}`;
-}

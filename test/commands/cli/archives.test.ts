@@ -92,6 +92,18 @@ for (const [name, pack] of Object.entries(packers)) {
   });
 }
 
+test("the files before a damaged header of a tar, or before other bytes at its end, are read", async (t) => {
+  const damaged = createTar([...logs, { name: "n4.log", content: "" }]);
+  damaged.write("XX", createTar(logs).length - 1024);
+  for (const tar of [
+    damaged,
+    Buffer.concat([createTar(logs), Buffer.from("Connection closed.")]),
+  ]) {
+    const { printed } = await runCommandOnFiles(t, { "b.tar": tar }, "leaders", "b.tar");
+    assert.match(printed, /Read 3 logs/);
+  }
+});
+
 test("a wrong checksum of a tar.gz is told", async (t) => {
   const packed = tgzOf(logs);
   packed.fill(0, packed.length - 8, packed.length - 4);

@@ -1,5 +1,5 @@
 import { nameKey } from "../answers/index.ts";
-import { findDuplicateRuns } from "./duplicate-runs.ts";
+import { findDuplicateRuns, isPartOfRuns, type RunFingerprint } from "./duplicate-runs.ts";
 import { isGenericName, isOfEarlierAttempt } from "./group-submissions.ts";
 import {
   showsRuleViolation,
@@ -49,6 +49,16 @@ export function chooseWork(works: readonly Work[], owner: Owner): ChosenWork | u
   ];
   const doubt = doubtAboutChoice(current, owner);
   return doubt === undefined ? { best, doubt: best.doubt, remarks } : { best, doubt, remarks: [] };
+}
+
+/** An untouched copy of the handout is no work. If there is nothing else, the teacher decides. */
+export function withoutHandout(
+  works: readonly Work[],
+  handout: readonly RunFingerprint[],
+): readonly Work[] {
+  const own = works.filter(({ fingerprint }) => !isPartOfRuns(fingerprint, handout));
+  if (own.length > 0) return own;
+  return works.map((work) => ({ ...work, doubt: "the marks rest on your handout. It" }));
 }
 
 /** `works` begin with the best. An earlier work is not among them, so it raises no doubt even if it counts. */

@@ -147,6 +147,20 @@ export function findDuplicateRuns(
   return alike;
 }
 
+/** True if these runs hold all that is known of the run. A student who has continued one of them has newer times. */
+export function isPartOfRuns(
+  { times, run }: RunFingerprint,
+  runs: readonly RunFingerprint[],
+): boolean {
+  // A fingerprint has only the first times of a long output.
+  const isWhole = (each: RunFingerprint) => each.times.size < maxTimes / 10;
+  return runs.some((each) =>
+    times.size < minTimes
+      ? run !== null && run === each.run
+      : isWhole(each) && [...times].every((time) => each.times.has(time)),
+  );
+}
+
 function maxGroupSize(submissions: number): number {
   return Math.max(3, submissions / 2);
 }

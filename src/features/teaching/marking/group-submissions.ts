@@ -108,12 +108,12 @@ function sharedOwners(entries: readonly ClassFolderEntry[]): ReadonlyMap<string,
 const genericWord = /^(?:raft|lab|report|logs?|runs?|files|output|practice|answers|)$/i;
 
 /**
- * Whether anybody could have given this name to an upload: `lab-report.html`, `raft-lab (2).zip`, `lab4.pdf`. A longer
- * number, or a number alone, may be a student's.
+ * Whether anybody could have given this name to an upload: `lab-report.html`, `raft-lab (2).zip`, `lab4.pdf`, or the
+ * name with a date that Save Run proposes. A longer number, or a number alone, may be a student's.
  */
 export function isGenericName(name: string): boolean {
   const words = stemOf(name)
-    .replaceAll(/\(\d{1,4}\)/g, "")
+    .replaceAll(/\(\d{1,4}\)|\b\d{4}-\d\d-\d\d-\d{4}\b/g, "")
     .split(/[ _-]|(?<=lab)(?=\d)/i)
     .filter((word) => word !== "");
   const others = words.filter((word) => !genericWord.test(word));

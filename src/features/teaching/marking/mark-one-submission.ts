@@ -1,7 +1,7 @@
 import type { LineForm } from "../../../sources/other-logs/index.ts";
 import { isCustomPuzzle } from "../answers/index.ts";
 import { checkSubmission } from "./check-submission.ts";
-import { chooseWork, type ChosenWork, type Owner } from "./choose-work.ts";
+import { chooseWork, withoutHandout, type ChosenWork, type Owner } from "./choose-work.ts";
 import type { RunFingerprint } from "./duplicate-runs.ts";
 import { readFilledInReports } from "./filled-in-reports.ts";
 import { findWorks, type FoundWorks } from "./find-works.ts";
@@ -56,6 +56,8 @@ export interface MarkingConfig {
   readonly task: Task;
   /** The forms of log lines that the teacher has taught. */
   readonly forms: readonly LineForm[];
+  /** The runs that the teacher has given to everybody. */
+  readonly handout?: readonly RunFingerprint[];
 }
 
 export interface MarkingResult {
@@ -190,13 +192,13 @@ interface FoundMarks extends FoundWorks {
 
 async function findMarks(
   listing: SubmissionListing,
-  { task, forms }: MarkingConfig,
+  { task, forms, handout = [] }: MarkingConfig,
 ): Promise<FoundMarks> {
   const files = isPracticeOnly(task) ? [] : listing.files;
   const { works, read, damaged, problems } = await findWorks({ ...listing, files }, task, forms);
   const practice = task.practice && (await markPractice(listing, task.practice));
   return {
-    works,
+    works: withoutHandout(works, handout),
     read,
     damaged,
     problems: [...listing.problems, ...linkProblems(listing), ...problems],
@@ -237,9 +239,10 @@ async function rowFor(
     hasNodeFiles: false,
     report: null,
   };
+  const wholeReports = found.works.filter(({ isWholeReport }) => isWholeReport);
   const ofOwner =
     chosen !== undefined || hasAnswers
-      ? doubtAboutOwner(input, marked, [...unread, ...otherAnswers])
+      ? doubtAboutOwner(input, [marked, ...wholeReports], [...unread, ...otherAnswers])
       : undefined;
   if (isPracticeOnly(task) && practice !== undefined) {
     const why =

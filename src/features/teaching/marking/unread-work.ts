@@ -39,17 +39,21 @@ export function findUnreadWork(
 
 /**
  * Where nobody is named, a work speaks only for the folders above and below it. The only folder of a class may hold the
- * whole class. There, only loose node files speak for their folder. `unmarked` are the paths of all other files.
+ * whole class. There, only loose node files speak for their folder, and a report for its PDF. `works` are those of one
+ * student, and `unmarked` are the paths of all other files.
  */
 export function doubtAboutOwner(
   { isNamed, isOnlyPack }: SubmissionInput,
-  { folder, hasNodeFiles, report }: Pick<Work, "folder" | "hasNodeFiles" | "report">,
+  works: readonly Pick<Work, "folder" | "hasNodeFiles" | "report">[],
   unmarked: readonly string[],
 ): string | undefined {
   const isOwn = (path: string) =>
-    isOnlyPack === true
-      ? hasNodeFiles && report === null && isBelow(path, folder)
-      : isBelow(path, folder) || isBelow(folder, folderOf({ path }));
+    works.some(({ folder, hasNodeFiles, report }) => {
+      if (isOnlyPack !== true) return isBelow(path, folder) || isBelow(folder, folderOf({ path }));
+      return report === null
+        ? hasNodeFiles && isBelow(path, folder)
+        : path === report.replace(/\.html?$/i, ".pdf");
+    });
   const ofOthers = unmarked.filter((path) => !isOwn(path));
   return isNamed === true || ofOthers.length === 0
     ? undefined

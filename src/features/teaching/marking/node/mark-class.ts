@@ -66,9 +66,14 @@ export async function markClass(
     ),
   );
   progress(0, stored.length);
-  const marked = await markEach(stored, config, options, (done) => {
-    progress(done, stored.length);
-  });
+  const marked = await markEach(
+    stored,
+    { ...config, handout: given.fingerprints },
+    options,
+    (done) => {
+      progress(done, stored.length);
+    },
+  );
   const fingerprints = new Map(marked.map((each) => [each.submission.folder, each.fingerprints]));
   const lacksTask =
     task === defaultTask &&

@@ -338,6 +338,29 @@ test("a better cluster from before Start Over counts, although the newer one has
   assert.equal((await markSubmission(folder, { ...defaultTask, requirements })).points, 3);
 });
 
+test("a copy of the handout earns no points, unless the student has continued it", async (context) => {
+  const handout = labOf(8, 2004);
+  const folder = await folderWith(context, {
+    ...prefixed("example/", handout),
+    ...prefixed("A_1_assignsubmission_file/example/", handout),
+    ...prefixed("A_1_assignsubmission_file/own/", labOf(6, 2001)),
+    ...prefixed("B_2_assignsubmission_file/", handout),
+    ...prefixed("C_3_assignsubmission_file/", labOf(10, 2004)),
+  });
+  const { submissions } = await markClass(folder, { ...defaultTask, handout: ["example"] });
+  const marks = submissions.map(({ byHand, points }) => (byHand ? "by hand" : points));
+  assert.deepEqual(marks, [6, "by hand", 10]);
+});
+
+test("reports without a name are not known to be one student's", async (context) => {
+  const folder = await folderWith(context, {
+    "a/one/report.html": await reportBy("", labOf(8, 2001)),
+    "a/two/report.html": await reportBy("", shared),
+    ...prefixed("z/", fullMarks),
+  });
+  assert.equal((await markClass(folder, defaultTask)).submissions[0]?.byHand, true);
+});
+
 test("a file that belongs to nobody is in the class's account", async (context) => {
   const folder = await folderWith(context, { ...prefixed("a/", fullMarks), "b.txt": "node1 led." });
   assert.deepEqual((await markClass(folder, defaultTask)).strays, ["b.txt"]);

@@ -4,6 +4,7 @@ import { join } from "node:path";
 import { test, type TestContext } from "node:test";
 import { gzipSync } from "node:zlib";
 import { defaultTask } from "../../../../../src/features/teaching/marking/index.ts";
+import { isGenericName } from "../../../../../src/features/teaching/marking/group-submissions.ts";
 import { markClass } from "../../../../../src/features/teaching/marking/node/index.ts";
 import { unassignedPracticeNote } from "../../../../../src/features/teaching/marking/mark-one-submission.ts";
 import { createTar } from "../../../../support/create-tar.ts";
@@ -155,6 +156,28 @@ test("a document beside full marks is only named, unless it may be another stude
     (await marked(t, elm)).submissions[0]?.problem,
     "To be marked by hand: a.pdf may be the work of other students. If so, mark the folder that contains them. The rest earns 10 of 10 points.",
   );
+});
+
+test("an intact report speaks for the folders below it, and for its PDF", async (t) => {
+  const report = { "lab-report.html": await reportWith(fullMarks) };
+  const workspace = { ...report, ...prefixed("raft-lab/", fullMarks), "pictures/a.pdf": "%PDF" };
+  const rows = rowsOf(await marked(t, { ...prefixed("oak/", workspace), "elm/a.txt": "" }));
+  assert.equal(rows.at(-1), "oak: 10");
+  assert.equal((await markedOne(t, { ...report, "lab-report.pdf": "%PDF" })).points, 10);
+  assert((await markedOne(t, { ...report, "elm.pdf": "%PDF" })).byHand);
+});
+
+test("a name with the date that Save Run proposes is no student's", () => {
+  const names = ["raft-run-2026-12-19-1830.rafttrace", "raft-run-20261219.rafttrace"];
+  assert.deepEqual(names.map(isGenericName), [true, false]);
+});
+
+test("a tar with a sparse file is marked by hand", async (t) => {
+  const files = Object.entries(fullMarks).map(([name, content]) => ({ name, content }));
+  const sparse = { name: "PaxHeader", type: "x", content: "29 GNU.sparse.name=node1.log\n" };
+  const { byHand, problem } = await markedOne(t, { "lab.tar": createTar([sparse, ...files]) });
+  assert(byHand);
+  assert.match(problem ?? "", /sparse file/);
 });
 
 test("the practice of a class that lies one folder down is marked by hand", async (t) => {

@@ -26,8 +26,10 @@ export async function readTar(
   const files: SubmissionFile[] = [];
   try {
     for await (const member of tarMembers(pieces, () => budget.takeFiles(name, 1))) {
-      if (member.path === undefined || member.obstacle !== null) continue;
+      if (member.path === undefined || member.obstacle === "link") continue;
       const isIgnored = member.path.split("/").some(isIgnoredName);
+      if (member.obstacle !== null && !isIgnored)
+        throw new UnreadableSubmission(`${name} has a sparse file. Unpack it first.`);
       if (!isIgnored) keptBytes += member.bytes;
       if (keptBytes > submissionLimits.fileBytes)
         throw new UnreadableSubmission(`${name} is larger than 50 MB when it is unpacked.`);

@@ -152,10 +152,14 @@ export class ChecklistView implements Disposable {
       () => labReportUri(context.extension),
       (file, write) => reports.replace(file, write),
     );
-    this.#viewedLogs = new ViewedLogs(context.extension.workspaceState, () => this.#showAgain());
+    this.#viewedLogs = new ViewedLogs(context.extension.workspaceState, () => {
+      this.#ticks.noteAction();
+      this.#showAgain();
+    });
     this.#events = context.lab.onDidHappen(({ running, what }) => {
       if (running.isSimulated) return;
       this.#progress.takeEvent();
+      this.#ticks.noteAction();
       if (what.seq === 0) this.#hasSubmitted = false;
       // The logs of a new cluster have the same names as those that the student has seen.
       if (what.seq === 0 && what.kind === "started" && what.saved.currentTerm === 0)
@@ -185,6 +189,7 @@ export class ChecklistView implements Disposable {
 
   noteTourChapter(): void {
     this.#hasReadTour = true;
+    this.#ticks.noteAction();
     this.refresh();
   }
 

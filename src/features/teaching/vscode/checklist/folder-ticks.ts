@@ -14,6 +14,7 @@ export class FolderTicks {
   readonly #cache = new FileCache<SavedTicks | undefined>((ticks) => ticks !== undefined);
   /** Undefined if no file can take ticks. */
   #file: { readonly folder: string; readonly cluster: string; ticks: SavedTicks } | undefined;
+  #hasStudentActed = false;
 
   get saved(): SavedTicks {
     return this.#file?.ticks ?? noTicks;
@@ -27,9 +28,17 @@ export class FolderTicks {
     this.#file = ticks && { folder, cluster, ticks };
   }
 
+  /** Call this when the student has done something that may change a tick. */
+  noteAction(): void {
+    this.#hasStudentActed = true;
+  }
+
+  /** Writes only after an action. Git may have put an older file in place, and would refuse to work on a changed one. */
   async save(ticks: SavedTicks): Promise<void> {
     const file = this.#file;
-    if (file === undefined || JSON.stringify(ticks) === JSON.stringify(file.ticks)) return;
+    if (file === undefined || !this.#hasStudentActed) return;
+    this.#hasStudentActed = false;
+    if (JSON.stringify(ticks) === JSON.stringify(file.ticks)) return;
     await saveTicks(file.folder, file.cluster, ticks);
     file.ticks = ticks;
   }

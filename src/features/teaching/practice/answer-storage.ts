@@ -20,7 +20,8 @@ export interface AnswerStorageBackend {
 
 /** Holds the answers that could not be written to the backend, also while the window is closed. */
 export interface FallbackStorageBackend {
-  read(): string | undefined;
+  /** `stored` is what the backend has. */
+  read(stored: PracticeAnswers): string | undefined;
   write(text: string | undefined): PromiseLike<void>;
 }
 
@@ -88,8 +89,8 @@ export class AnswerStorage {
 
   async #store(change: AnswersChange | null): Promise<void> {
     const found = await this.#read();
-    const unsaved = this.#unsaved();
     const stored = found.kind === "answers" ? found.answers : this.#answers;
+    const unsaved = this.#unsaved(stored);
     const before = unsaved === undefined ? stored : mergedAnswers(stored, unsaved);
     this.#answers = change?.(before) ?? before;
     const mustWrite = unsaved !== undefined || this.#answers !== before;
@@ -119,8 +120,8 @@ export class AnswerStorage {
     }
   }
 
-  #unsaved(): PracticeAnswers | undefined {
-    const text = this.#fallback.read();
+  #unsaved(stored: PracticeAnswers): PracticeAnswers | undefined {
+    const text = this.#fallback.read(stored);
     const read = text === undefined ? undefined : readAnswers(text);
     return read?.kind === "answers" ? read.answers : undefined;
   }
@@ -140,7 +141,7 @@ export class AnswerStorage {
     this.#last = { text, read: { kind: "answers", answers: this.#answers, problems: [] } };
     this.#isNew = false;
     this.#problem = null;
-    if (this.#fallback.read() !== undefined) await this.#fallback.write(undefined);
+    if (this.#fallback.read(this.#answers) !== undefined) await this.#fallback.write(undefined);
   }
 }
 

@@ -14,3 +14,4 @@ export {
   type SavedPracticeState,
 } from "./practice-session.ts";
 export type { CourseStatus } from "./course-status.ts";
+export { mergedAnswers } from "./merged-answers.ts";

@@ -1,8 +1,15 @@
 import { Uri, workspace, type ExtensionContext, type Memento } from "vscode";
 import { errorName } from "../../../../cluster/index.ts";
-import { answerLimits, answersFileName, readAnswers } from "../../answers/index.ts";
+import {
+  answerLimits,
+  answersFileName,
+  readAnswers,
+  serializeAnswers,
+  type PracticeAnswers,
+} from "../../answers/index.ts";
 import {
   AnswerStorage,
+  mergedAnswers,
   type AnswerStorageBackend,
   type FallbackStorageBackend,
 } from "../../practice/index.ts";
@@ -18,18 +25,20 @@ export function createGlobalAnswerStorage({
 }: ExtensionContext): AnswerStorage {
   const folder = Uri.joinPath(Uri.file(globalStorageUri.fsPath), "progress");
   const backend = backendIn(folder);
+  // Uninstalling deletes the file, and a remote window has its own. The memento survives both, so it keeps a copy.
+  const [copyKey, unsavedKey] = ["raftLab.practice.answers", "raftLab.practice.answers.unsaved"];
   const write = async (text: string) => {
     await workspace.fs.createDirectory(folder);
     await backend.write(text);
+    // A damaged copy may be all that is left of some answers.
+    const old = textIn(globalState, copyKey);
+    if (old === undefined || readAnswers(old).kind === "answers")
+      await globalState.update(copyKey, text);
   };
-  // Releases up to 0.12.0 kept these answers in the memento. As unsaved answers, they go into the file.
-  const [key, unsavedKey] = ["raftLab.practice.answers", "raftLab.practice.answers.unsaved"];
   const spare: FallbackStorageBackend = {
-    read: () => textIn(globalState, unsavedKey) ?? readableTextIn(globalState, key),
-    async write(text) {
-      await globalState.update(unsavedKey, text);
-      if (readableTextIn(globalState, key) !== undefined) await globalState.update(key, undefined);
-    },
+    read: (stored) =>
+      textIn(globalState, unsavedKey) ?? completedBy(textIn(globalState, copyKey), stored),
+    write: (text) => globalState.update(unsavedKey, text),
   };
   return new AnswerStorage({ ...backend, write }, spare);
 }
@@ -61,9 +70,13 @@ function textIn(state: Memento, key: string): string | undefined {
   return typeof value === "string" ? value : undefined;
 }
 
-function readableTextIn(state: Memento, key: string): string | undefined {
-  const text = textIn(state, key);
-  return text !== undefined && readAnswers(text).kind === "answers" ? text : undefined;
+/** The stored answers with those that only the copy has. Undefined if it adds nothing. */
+function completedBy(copy: string | undefined, stored: PracticeAnswers): string | undefined {
+  const read = copy === undefined ? undefined : readAnswers(copy);
+  if (read?.kind !== "answers") return undefined;
+  // Where both have a name or a puzzle, the copy may be the older one.
+  const all = serializeAnswers(mergedAnswers(mergedAnswers(stored, read.answers), stored));
+  return all === serializeAnswers(stored) ? undefined : all;
 }
 
 async function writeFile(file: Uri, text: string): Promise<void> {

@@ -1,7 +1,7 @@
 import { createHash } from "node:crypto";
 import { mkdir, stat } from "node:fs/promises";
 import { dirname, join } from "node:path";
-import type { ExtensionContext, Memento } from "vscode";
+import { workspace, type ExtensionContext, type Memento } from "vscode";
 import { strictTextOfBytes } from "../../../../platform/index.ts";
 import {
   errorText,
@@ -54,7 +54,8 @@ async function workspaceName(): Promise<string> {
   const path = workspaceOnDisk()?.fsPath;
   if (path === undefined) return "no-folder";
   const found = await stat(path).catch(() => undefined);
-  return createHash("sha256").update(`${path} ${found?.ino}`).digest("hex").slice(0, 32);
+  const name = `${path} ${found?.ino} ${workspace.workspaceFile?.path ?? ""}`;
+  return createHash("sha256").update(name).digest("hex").slice(0, 32);
 }
 
 /** Null stands for a key that was removed. */

@@ -25,7 +25,9 @@ function mementoWith(values: Values): Memento {
 async function computer(context: TestContext) {
   const home = await mkdtemp(join(tmpdir(), "raft-lab-progress-"));
   context.after(() => rm(home, { recursive: true, force: true }));
-  context.after(() => Object.assign(workspace, { workspaceFolders: undefined }));
+  context.after(() =>
+    Object.assign(workspace, { workspaceFolders: undefined, workspaceFile: undefined }),
+  );
   const warnings: string[] = [];
   const open = async (user: Values, ofFolder: Values = {}, folder = "lab") => {
     const uri = { scheme: "file", fsPath: join(home, folder) };
@@ -59,6 +61,8 @@ test("the progress that only a browser has is taken over, and its choices are no
   const next = await open({});
   assert.deepEqual([next.user, next.ofFolder, warnings], [user, ofFolder, []]);
   assert.deepEqual((await open({}, {}, "another")).ofFolder, {});
+  Object.assign(workspace, { workspaceFile: { path: "/course.code-workspace" } });
+  assert.deepEqual((await open({})).ofFolder, {});
 });
 
 test("an earlier browser gets the later changes, also a removal, and two windows keep each other's keys", async (context) => {
@@ -71,6 +75,11 @@ test("an earlier browser gets the later changes, also a removal, and two windows
   assert.deepEqual((await open({}, first.ofFolder)).ofFolder, {
     "raftLab.ownNodes.task": 2,
     "raftLab.lastRunFolder": undefined,
+    "raftLab.hasLastRun": true,
+  });
+  // That browser has not written its older values into the file.
+  assert.deepEqual((await open({})).ofFolder, {
+    "raftLab.ownNodes.task": 2,
     "raftLab.hasLastRun": true,
   });
 });

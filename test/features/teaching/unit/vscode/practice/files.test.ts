@@ -2,6 +2,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import {
   noAnswers,
+  readAnswers,
   serializeAnswers,
   withLesson,
 } from "../../../../../../src/features/teaching/answers/index.ts";
@@ -119,7 +120,7 @@ test("in a read-only folder the answers are kept, and the student is told why th
   assert.match(storage.warning ?? "", /cannot be written: you have no permission to write there\./);
 });
 
-test("without a task, the answers of each browser's memento go into one file", async () => {
+test("without a task, the answers of each browser's memento go into one file, and the memento keeps a copy", async () => {
   const { files } = folderWith({});
   const open = async (lesson?: string) => {
     const stored = lesson && serializeAnswers(withLesson(noAnswers, lesson));
@@ -131,12 +132,17 @@ test("without a task, the answers of each browser's memento go into one file", a
       [{ globalState, globalStorageUri: {} }],
     );
     await storage.refresh();
-    return [storage.answers.lessons.toSorted(), state.get("raftLab.practice.answers")];
+    const copy = readAnswers(state.get("raftLab.practice.answers") ?? "");
+    const copied = copy.kind === "answers" ? copy.answers.lessons.toSorted() : undefined;
+    return [storage.answers.lessons.toSorted(), copied];
   };
+  const both = ["logs", "terms"];
   assert.deepEqual([await open(), files.size], [[[], undefined], 0]);
-  assert.deepEqual(await open("terms"), [["terms"], undefined]);
-  assert.deepEqual(await open("logs"), [["logs", "terms"], undefined]);
-  assert.deepEqual(await open(), [["logs", "terms"], undefined]);
+  assert.deepEqual(await open("terms"), [["terms"], ["terms"]]);
+  assert.deepEqual(await open("logs"), [both, both]);
+  assert.deepEqual(await open(), [both, undefined]);
+  // A copy that adds nothing causes no write.
+  assert.deepEqual(await open("logs"), [both, ["logs"]]);
 });
 
 test("the name comes from the report, if the student has typed one", async () => {

@@ -47,7 +47,8 @@ export class AnswersFile {
     const text = serializeAnswers(answers);
     // A tab of its own may not have the answers that were stored in another site's frame.
     const copy = { label: "Copy My Answers", press: () => void this.#copy(text) };
-    if (download(answersFileName, "application/json", text, copy)) this.#inFile = answers;
+    if (download(answersFileName, "application/json", text, copy) === "begun")
+      this.#inFile = answers;
   }
 
   async chooseAndLoad(): Promise<void> {

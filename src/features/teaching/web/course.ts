@@ -61,7 +61,7 @@ export class WebCourse {
       select: (row, opens) => this.#outline.select(row, opens),
       download: () => file.download(),
       isDownloadHandedIn: () => !this.#hasTeachersLab,
-      savedMoves: (puzzleId) => this.#answers.moves.load(puzzleId),
+      savedMoves: (puzzleId) => this.#moves?.load(puzzleId),
     });
     const file: AnswersFile = (this.file = new AnswersFile(host, this.guide, this.#answers));
     this.#outline = new OutlineList(shell.containers.outline, {
@@ -101,6 +101,11 @@ export class WebCourse {
   /** The key of the student's lab. It is known after the guide's first step. */
   get labKey(): string {
     return this.#answers.labKey;
+  }
+
+  /** A slide begins anew, or a class would see its teacher's rehearsal. */
+  get #moves() {
+    return this.#context.shell.isSlide ? undefined : this.#answers.moves;
   }
 
   /** Shows the exercises of the teacher's task. Returns false if the page has none that can be read. */
@@ -150,7 +155,7 @@ export class WebCourse {
     this.#screen = screen;
     if (isNew) this.#post();
     const state = this.guide.session.savedState;
-    if (state?.exercise.kind === "puzzle") this.#answers.moves.save(state.exercise.id, state.moves);
+    if (state?.exercise.kind === "puzzle") this.#moves?.save(state.exercise.id, state.moves);
     this.#warnOfStorage();
     this.#changed.fire();
   }

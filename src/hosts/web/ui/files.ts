@@ -5,18 +5,18 @@ const downloadMillis = 60_000;
 
 /**
  * Hands the user a file. `type` is its media type. Inside another site's frame, the download may be forbidden,
- * and not every browser shows us that. So there it always offers `alternatives`, and returns false.
+ * and not every browser shows us that. So there it always offers `alternatives`.
  */
 export function download(
   name: string,
   type: string,
   bytes: BlobPart,
   ...alternatives: readonly NoticeButton[]
-): boolean {
+): "begun" | "forbidden" | "unknown" {
   const href = URL.createObjectURL(new Blob([bytes], { type }));
   const outcome = follow(Object.assign(document.createElement("a"), { href, download: name }));
   setTimeout(() => URL.revokeObjectURL(href), downloadMillis);
-  if (parent === window) return true;
+  if (parent === window) return "begun";
   const text =
     outcome === "forbidden"
       ? `${name} was not downloaded, because the site that embeds this page blocks downloads.`
@@ -30,7 +30,7 @@ export function download(
     `${text} ${advice}`,
     alternatives,
   );
-  return false;
+  return outcome;
 }
 
 /**

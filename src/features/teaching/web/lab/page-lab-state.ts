@@ -21,7 +21,8 @@ export const reportFileName = "lab-report.html";
 /** All that decides how far a student is, apart from their cluster. */
 export interface PageLabState {
   readonly task: Task;
-  readonly isTeachersTask: boolean;
+  /** The id of the teacher's task; null for the ready-made lab. */
+  readonly taskId: string | null;
   readonly stored: StoredLab;
   readonly name: string;
   readonly practice: MarkedRequirement | undefined;
@@ -31,7 +32,7 @@ export function pageLabProgress(lab: PageLabState, cluster: LabCluster): LabProg
   const { task, stored, practice } = lab;
   const work = {
     task,
-    taskFile: lab.isTeachersTask ? { path: "", name: "this page", problem: null } : null,
+    taskFile: lab.taskId !== null ? { path: "", name: "this page", problem: null } : null,
     cluster: clusterIdOf(stored.cluster),
     practice,
     answers: stored.answers.map((each) => ({ ...each, answer: each.answer.trim() })),
@@ -85,6 +86,7 @@ export function reportRecordOf(
 ): StoredLab["report"] {
   return {
     cluster: clusterIdOf(lab.stored.cluster),
+    task: taskText(lab),
     points: sumOf(requirements, "points"),
     met: requirements.filter(({ verdict }) => verdict === "met").map(({ id }) => id),
     lacksCatchUp: lacksCatchUp("entries", catchUp),
@@ -94,7 +96,8 @@ export function reportRecordOf(
 
 function reportProgressOf(lab: PageLabState): ReportProgress | null {
   const { report, cluster } = lab.stored;
-  if (report === null) return null;
+  // The teacher may have changed the task since.
+  if (report?.task !== taskText(lab)) return null;
   const isOfEarlierCluster = report.cluster !== clusterIdOf(cluster);
   const asked = askedQuestions(lab);
   return {
@@ -110,6 +113,10 @@ function reportProgressOf(lab: PageLabState): ReportProgress | null {
       isUnconfirmed && !isOfEarlierCluster ? { number: at + 1, question } : [],
     ),
   };
+}
+
+function taskText({ taskId, task }: PageLabState): string {
+  return JSON.stringify([taskId, task.nodes, task.entries, task.requirements]);
 }
 
 function typedText(lab: PageLabState): string {

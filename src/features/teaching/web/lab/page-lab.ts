@@ -48,7 +48,7 @@ export async function openPageLab(
     );
   }
   await course.guide.session.refresh();
-  return new PageLab(context, course, task, packed !== undefined);
+  return new PageLab(context, course, task, packed?.id ?? null);
 }
 
 const inOtherTab: Checklist = {
@@ -67,7 +67,7 @@ export class PageLab {
   readonly #context: WebContext;
   readonly #course: WebCourse;
   readonly #task: Task;
-  readonly #isTeachersTask: boolean;
+  readonly #taskId: string | null;
   readonly #lab: OpenLab;
   readonly #list: LabList;
   /** What the sheet shows while it is in front. */
@@ -83,12 +83,12 @@ export class PageLab {
   /** Where the page has scrolled to for a button of the list. */
   #scrolledTo: number | undefined;
 
-  constructor(context: WebContext, course: WebCourse, task: Task, isTeachersTask: boolean) {
+  constructor(context: WebContext, course: WebCourse, task: Task, taskId: string | null) {
     const { shell, panel } = context;
     this.#context = context;
     this.#course = course;
     this.#task = task;
-    this.#isTeachersTask = isTeachersTask;
+    this.#taskId = taskId;
     this.#lab = new OpenLab(context, course.labKey, this.#size);
     this.#list = new LabList(shell.containers.list, {
       onRequest: (request) => void this.#do(request),
@@ -268,9 +268,9 @@ export class PageLab {
         return signal.aborted ? undefined : written;
       });
       if (html === undefined) return;
-      if (download(reportFileName, "text/html", html))
-        host.showDoneStatus(`${reportFileName} is downloaded.`);
-      this.#lab.change((lab) => ({ ...lab, report }));
+      const outcome = download(reportFileName, "text/html", html);
+      if (outcome === "begun") host.showDoneStatus(`${reportFileName} is downloaded.`);
+      if (outcome !== "forbidden") this.#lab.change((lab) => ({ ...lab, report }));
     } catch (error) {
       host.output.error(error);
       host.notify("error", `The report could not be written: ${String(error)}`, []);
@@ -303,7 +303,7 @@ export class PageLab {
 
   #student(stored: StoredLab): PageLabState {
     const { answers } = this.#course;
-    const [task, isTeachersTask] = [this.#task, this.#isTeachersTask];
+    const [task, taskId] = [this.#task, this.#taskId];
     // Marking plays the puzzles again, so it is done only after a change.
     if (answers !== this.#marked.answers || (task.practice && !this.#marked.practice)) {
       const evidence = { file: answersFileName, answers, isDamaged: false };
@@ -313,7 +313,7 @@ export class PageLab {
       };
     }
     const name = this.#typedName ?? answers.name;
-    return { task, isTeachersTask, stored, name, practice: this.#marked.practice };
+    return { task, taskId, stored, name, practice: this.#marked.practice };
   }
 
   #draw(): void {

@@ -42,6 +42,8 @@ const labSchema = v.object({
   report: v.nullable(
     v.object({
       cluster: v.string(),
+      /** The task by which `points` and `met` were counted. */
+      task: v.string(),
       points: count,
       met: v.array(v.picklist([...requirementIds, "practice"])),
       lacksCatchUp: v.boolean(),

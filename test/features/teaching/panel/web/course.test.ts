@@ -177,6 +177,7 @@ test("each puzzle of a task keeps its moves, whatever another tab does, until th
   for (const { page } of [one, other, idle]) await page.close();
 
   await hasMoves(await opened("two-leaders", "raft-lab.html"), "0 moves");
+  await hasMoves(await opened("forgotten-vote&slide"), "0 moves");
   const later = await opened("forgotten-vote");
   await hasMoves(later, "1 move");
   const title = await later.practice.locator("h1").innerText();

@@ -7,7 +7,10 @@ import { defaultTask, requirementIds } from "../../../../../src/features/teachin
 import { markReport } from "../../../../../src/features/teaching/marking/node/index.ts";
 import { simulatedLabReport } from "../../../../../src/features/teaching/report/simulated/index.ts";
 import { LabCluster } from "../../../../../src/features/teaching/web/lab/lab-cluster.ts";
-import { pageLabProgress } from "../../../../../src/features/teaching/web/lab/page-lab-state.ts";
+import {
+  pageLabProgress,
+  reportRecordOf,
+} from "../../../../../src/features/teaching/web/lab/page-lab-state.ts";
 import {
   newLab,
   parseLab,
@@ -53,7 +56,7 @@ async function listed(stored: StoredLab) {
   const lab = new Lab();
   const cluster = await LabCluster.start(stored.cluster, { host: new ScriptedHost(), lab });
   assert(cluster !== undefined);
-  const state = { task, isTeachersTask: true, stored, name: "", practice: undefined };
+  const state = { task, taskId: "task", stored, name: "", practice: undefined };
   const { requirements } = pageLabProgress(state, cluster);
   const again = serializeLab({ ...stored, cluster: { ...stored.cluster, ...cluster.script } });
   const run = await cluster.trace();
@@ -85,4 +88,19 @@ test("the list of the page shows the points that its report gets, also after a r
     totals.add(points.reduce((sum, each) => sum + each, 0));
   }
   assert(totals.size > 4, `only the totals ${[...totals].join()}`);
+});
+
+test("a report that was downloaded for another task proves nothing", async () => {
+  const [stored, lab] = [randomLab(1), new Lab()];
+  const cluster = await LabCluster.start(stored.cluster, { host: new ScriptedHost(), lab });
+  assert(cluster !== undefined);
+  const before = { task, taskId: "task", stored, name: "", practice: undefined };
+  const report = reportRecordOf(before, pageLabProgress(before, cluster));
+  const state = { ...before, stored: { ...stored, report } };
+  const changes = [{}, { taskId: "other" }, { task: { ...task, entries: 3 } }];
+  const hasReport = changes.map(
+    (change) => pageLabProgress({ ...state, ...change }, cluster).report !== null,
+  );
+  await lab.close();
+  assert.deepEqual(hasReport, [true, false, false]);
 });

@@ -213,3 +213,17 @@ test("a browser that refuses to store is named at once, and an unreadable lab is
   await blocked.page.getByRole("alert").filter({ hasText: "cannot store your lab" }).waitFor();
   assert.equal(await asksBeforeLeaving(blocked), true);
 });
+
+test("a report whose download is forbidden does not count as written", async (context) => {
+  const frame = `<iframe src="${labAddress}" width="1100" height="700" sandbox="allow-scripts allow-same-origin"></iframe>`;
+  await writeFile(join(siteFolder, "framed.html"), `<link rel="icon" href="data:,">${frame}`);
+  const open = await visitor(context);
+  await (await open(addressOf("server"))).page.close();
+  const { page } = await open(addressOf("server", "framed.html"));
+  const framed = page.frameLocator("iframe");
+  await framed.getByRole("button", { name: "Report", exact: true }).click();
+  await framed.getByLabel("Name", { exact: true }).fill("Anna Berg");
+  await framed.getByRole("button", { name: "Download lab-report.html" }).click();
+  await framed.getByText("lab-report.html was not downloaded, because").waitFor();
+  assert.match(await page.evaluate(() => JSON.stringify(localStorage)), /"report\\":null/);
+});

@@ -50,8 +50,8 @@ export class PagePlace implements LabPlace {
       task: null,
     };
     const task = labTaskOf(packed) ?? assert.fail();
-    const isTeachersTask = given !== undefined;
-    this.#state = { task, isTeachersTask, stored: newLab(3), name: "", practice: undefined };
+    const taskId = packed?.id ?? null;
+    this.#state = { task, taskId, stored: newLab(3), name: "", practice: undefined };
     this.entriesOfTask = given?.entries;
     this.reportFile = join(workspace, "lab-report.html");
     this.#folder = join(workspace, "true-files");

@@ -35,6 +35,8 @@ const stateOf = (lastTerm: number, commitIndex: number) =>
 const wins = (node: number) =>
   `10:00:0${node}.000 node ${node} becomes candidate in term 4\n10:00:0${node}.100 node ${node} becomes leader in term 4\n`;
 
+const strange = "the leader sleeps\nthe follower dreams\n";
+
 const [unread, field, guess, twoRuns, skipped] = [
   "a file was not read, or only in part",
   "an ignored field may be replicated",
@@ -46,7 +48,7 @@ const [unread, field, guess, twoRuns, skipped] = [
 const cases: readonly (readonly [
   title: string,
   files: Record<string, string | Buffer>,
-  doubt?: string,
+  doubt?: string | undefined,
   ...flags: string[],
 ])[] = [
   [
@@ -69,6 +71,8 @@ const cases: readonly (readonly [
   ["a compressed log", { ...pair, "node3.log.gz": gzipSync(forged) }, unread],
   ["a log with another ending", { ...pair, "node3.out": forged }, unread],
   ["a log in an unknown form", { ...pair, "node3.log": "index,term,command\n1,1,a\n" }, unread],
+  ["a node's output in unknown words", { ...pair, "node3.txt": strange }, unread],
+  ["notes in unknown words", { ...pair, "notes.txt": strange }],
   ["a backup", { ...pair, "node1.log.bak": forged }],
   [
     "a subfolder that nobody asked for",
@@ -78,6 +82,12 @@ const cases: readonly (readonly [
     "a lone log beside a cluster's folder",
     { "a/node1.log": right, "a/node2.log": right, "b/node3.log": forged },
     "a log was compared with none of the others",
+    "--recursive",
+  ],
+  [
+    "two folders with a cluster each",
+    { "a/node1.log": right, "a/node2.log": right, "b/node1.log": forged, "b/node2.log": forged },
+    undefined,
     "--recursive",
   ],
   [

@@ -67,6 +67,16 @@ test("the page has the lab, the puzzles and the questions, and neither solutions
     assert.equal(unpackTask(new Map([...files, [name, "{"]])), undefined);
 });
 
+test("exercises have a lab beside them only if the task has written questions", async (t) => {
+  const questionsIn = async (questions: readonly string[]) => {
+    const task = { practice: { questions: { election: 3 } }, questions };
+    const folder = await folderWith(t, { ...plain, "lab.jsonc": JSON.stringify(task) });
+    assert.equal((await page(folder)).code, 0);
+    return JSON.parse(unpackTask(await packedIn(folder))?.lab ?? "{}").questions;
+  };
+  assert.deepEqual([await questionsIn([]), await questionsIn(["Why?"])], [undefined, ["Why?"]]);
+});
+
 test("a task keeps its id if only a comment changes, and gets another one with another puzzle", async (t) => {
   const ids: (string | undefined)[] = [];
   for (const text of [

@@ -21,6 +21,7 @@ const testsByCause = {
   ],
   "node_modules has esbuild and TypeScript only for Linux": [
     "the commands, the presenter, scenarios and the reading of saved runs need nothing of Node or VS Code",
+    "the checklist and its evidence can be bundled for a browser",
     "a planted global or module of Node is found, and so is VS Code",
     "the watch builds each saved change, and F5 sees a mistake until it is corrected",
     "of the source every regular expression is taken, and nothing else that has slashes",

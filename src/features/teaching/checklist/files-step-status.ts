@@ -64,5 +64,5 @@ export function filesStepStatus(
 
 function agreementText({ lags }: LabProgress): string {
   if (lags === undefined) return statusTexts().logsDiffer();
-  return lags.length === 0 ? statusTexts().filesAgree() : statusTexts().behind(lags);
+  return lags.length === 0 ? statusTexts().logsAgree() : statusTexts().behind(lags);
 }

@@ -33,7 +33,7 @@ export function statusTexts() {
     noneMissed: () => "No entry of yours has been committed while a node was down.",
     missed: () => "A crashed node has missed your entry, and has not caught up yet.",
     logsSeen: (count: number, wanted: number) => `You have looked at ${count} of ${wanted} logs.`,
-    filesAgree: () => "The files agree.",
+    logsAgree: () => "The logs agree.",
     logsDiffer: () => "The logs differ, but in no way that Raft forbids.",
     checking: () => "Checking…",
     firstLeader: (node: string, term: number) =>

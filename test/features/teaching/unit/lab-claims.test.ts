@@ -60,7 +60,7 @@ longTest("students in the web page are told only what is true", async (context) 
   const count = Number(process.env["RAFT_LAB_SEEDS"] ?? caseCount(42));
   const { counts, falseClaims } = await tallyOf(Array(count).keys(), PagePlace);
   if (!runsFewerCases) context.diagnostic([...counts].map((each) => each.join(" ")).join(", "));
-  const kinds = ["hand in ready", "hand in stale", "filesAgree", "simulated", "sameFile"];
+  const kinds = ["hand in ready", "hand in stale", "logsAgree", "simulated", "sameFile"];
   const untested = kinds.filter((kind) => !counts.has(kind));
   assert.deepEqual([...falseClaims.values(), ...untested.map((kind) => `never: ${kind}`)], []);
 });

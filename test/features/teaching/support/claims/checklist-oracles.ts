@@ -128,7 +128,7 @@ export const statusOracles: Record<StatusKind, SentenceOracle<Looking>> = {
       Number(count) < Number(wanted) &&
       Number(wanted) <= truth.names.length,
   ],
-  filesAgree: [/^The files agree/, ({ truth }) => lagsIn(truth)?.length === 0],
+  logsAgree: [/^The logs agree/, ({ truth }) => lagsIn(truth)?.length === 0],
   logsDiffer: [/^The logs differ, but/, ({ truth }) => lagsIn(truth) === undefined],
   behind: lagOracle,
   // Here the files are never newer than their check.

@@ -477,7 +477,7 @@ longTest(
     await one.does("crash n1", 'submit "x=1"', "restart n1");
     assert.deepEqual((await one.sees()).lines, [
       "note: The report is out of date: it lacks work that you have done.",
-      "agree: The files agree. [Show Terms and Votes]",
+      "agree: The logs agree. [Show Terms and Votes]",
       "report: [Update the Report]!",
     ]);
     await one.writesReport();

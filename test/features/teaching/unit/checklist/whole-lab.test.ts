@@ -127,7 +127,7 @@ test("the logs are ticked only after the student has seen all three", async () =
   );
   assert.equal((await one.sees({ seenLogs: [] })).lines[0], "agree: [Open Replicated Log]!");
   assert.deepEqual(await one.sees({ seenLogs: logs }), {
-    lines: ["agree: The files agree. [Show Terms and Votes]", "report: [Write Lab Report]!"],
+    lines: ["agree: The logs agree. [Show Terms and Votes]", "report: [Write Lab Report]!"],
     done: ["tour", "leader", "crash", "majority", "entries", "agree"],
   });
 });

@@ -1,3 +1,5 @@
+import { nodeInName } from "./node-in-path.ts";
+
 // A copy of a terminal has one working folder. A prompt sets it, and `cd` changes it. A path has slashes, and is relative
 // to the folder in which the copy begins, unless a prompt or a command shows more.
 
@@ -13,10 +15,14 @@ export function foldersEnteredBy(line: string): readonly string[] {
 export function folderInPrompt(prompt: string): string {
   const bare = prompt
     .replace(/^\([\w.-]{1,40}\) ?/, "")
-    .replace(/ (?:git:)?\([\w./-]{1,100}\)(?:>| ✗)?$/, "");
+    .replace(/ (?:git:)?\([\w./-]{1,100}\)(?:>| ✗| \$)?$/, "");
   const path = /(?:^|[ :])((?:[~/]|[A-Z]:\\)[^$%#>❯➜λ\]]{0,200})/.exec(bare);
   const name = /^(?:\[?[\w.-]{1,40}@[\w.-]{1,80}|➜) {1,2}([^$%#>\]]{1,200})/.exec(bare);
-  return (path ?? name)?.[1]?.trim() ?? "";
+  const ofMac = /^[\w.-]{1,80}:([^ $]{1,100}) [\w.-]{1,40}\$$/.exec(bare);
+  // A lone word may also be the name of the computer or of the shell. It helps only if it names a node.
+  const lone = /^\[?([\w.-]{1,80})\]? ?[$%❯]$/.exec(bare);
+  const ofNode = nodeInName.test(lone?.[1] ?? "") ? lone : null;
+  return (path ?? name ?? ofMac ?? ofNode)?.[1]?.trim() ?? "";
 }
 
 /** The working folder at a prompt that shows `shown`. */

@@ -35,6 +35,15 @@ const stateOf = (lastTerm: number, commitIndex: number) =>
 const wins = (node: number) =>
   `10:00:0${node}.000 node ${node} becomes candidate in term 4\n10:00:0${node}.100 node ${node} becomes leader in term 4\n`;
 
+const fromStart = (node: number, hour: string) =>
+  `${hour}:00:00.000 node ${node} started as follower in term 0\n${hour}:00:01.000 node ${node} becomes candidate in term 1\n${hour}:00:02.000 node ${node} becomes leader in term 1\n`;
+const ofRealSystem = (...folders: readonly string[]) =>
+  Object.fromEntries(
+    folders.map((folder, at) => [
+      `${folder}/raft.log`,
+      `2026-03-01T10:00:0${at}.000Z [INFO]  raft: entering candidate state: node="Node at 127.0.0.1:700${at} [Candidate]" term=2\n2026-03-01T10:00:0${at}.100Z [INFO]  raft: election won: term=2 tally=2\n`,
+    ]),
+  );
 const strange = "the leader sleeps\nthe follower dreams\n";
 
 const [unread, field, guess, twoRuns, skipped] = [
@@ -146,6 +155,12 @@ const cases: readonly (readonly [
     guess,
   ],
   ["two leaders in any folders", { "oak/out.log": wins(1), "elm/out.log": wins(2) }, twoRuns],
+  [
+    "two leaders an hour apart, in any folders",
+    { "oak/out.log": fromStart(1, "10"), "elm/out.log": fromStart(2, "11") },
+    twoRuns,
+  ],
+  ["a real system's leaders in two runs", ofRealSystem("run1", "run2"), undefined, "--recursive"],
   ["two leaders in two tasks", { "task2_node1.txt": wins(1), "task3_node2.txt": wins(2) }],
 ];
 
@@ -165,3 +180,9 @@ for (const [title, files, doubt, ...flags] of cases) {
     );
   });
 }
+
+test("the pods of a real system are one cluster, although their names sound like several", async (t) => {
+  const folder = await folderWith(t, ofRealSystem("db-cluster-0", "db-cluster-1"));
+  const terminal = { out: () => {}, err: () => {}, version: () => Promise.resolve("") };
+  assert.equal(await runCommandLine(["check", folder], terminal), 1);
+});

@@ -13,6 +13,7 @@ test("paths become relative to the project, or to the home folder, and other tex
     [`at ${pathToFileURL(project).href}/node.mjs:3:1`, "at ./node.mjs:3:1"],
     [`${project}2/a and ${home}`, `~${project.slice(home.length)}2/a and ~`],
     [`mnt${home}/a`, `mnt${home}/a`],
+    ["3 / 4", "3 / 4"],
     [`POST /put ${home}ds`, `POST /put ${home}ds`],
   ] as const)
     assert.equal(shorten(text), short);

@@ -23,8 +23,8 @@ export function undecidedNoteOf(
   );
   const conflicts = together.flatMap((problem) => {
     const own = locations.get(problem.at.file);
-    if (own === undefined || problem.severity === "information" || isReported(problem.at))
-      return [];
+    const isHarmless = problem.severity === "information" && problem.isUndecided !== true;
+    if (own === undefined || isHarmless || isReported(problem.at)) return [];
     return problem.because.flatMap((related) => {
       const other = locations.get(related.file);
       if (other === undefined || other.group === own.group || isReported(related)) return [];

@@ -68,6 +68,7 @@ export function reportTermWonAgain(
       if (other === undefined) continue;
       return found.add(at.log.file, wonAgain, () => ({
         range: locationOfLogLine(at).range,
+        summary: `Term ${term} is won twice.`,
         fact: `Term ${term} is won twice: this is a new run, or the nodes have lost their term.`,
         explanation:
           "If it is a new run, give each run a file of its own. Otherwise, save currentTerm before a node replies.",

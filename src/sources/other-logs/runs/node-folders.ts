@@ -27,7 +27,10 @@ export function groupNodeFolders<Folder extends FolderOfLogs>(
     );
     const alike = Map.groupBy(ofNodes, ({ path, logs }) => {
       const isOfStudent = logs.some(isStudentLog);
-      const runs = isOfStudent && !isOneCluster ? runNamesIn(path) : [];
+      // The hosts of a real system may be called `test-1` or `etcd-cluster-1`. Only a run and a day are no hosts.
+      const runs = (isOneCluster ? [] : runNamesIn(path)).filter(
+        (name) => isOfStudent || /^(?:run |\d)/.test(name),
+      );
       return [isOfStudent, runs, path.split("/").with(-1 - up, "*")].join("/");
     });
     for (const group of [...alike.values()].flatMap((all) => distinctNodesAmong(all, left))) {

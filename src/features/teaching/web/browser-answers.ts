@@ -85,8 +85,10 @@ export class BrowserAnswers {
     const before = storedText(address);
     storeText(address, taskId);
     if (before === null || before === taskId) return undefined;
-    const earlierLab = storedText(`${prefix}.answers ${before}.lab`);
-    if (storedText(this.labKey) === null) storeText(this.labKey, earlierLab ?? undefined);
+    // A copy under the old key would outlast Remove My Answers, and return if the teacher undoes the change.
+    const earlierKey = `${prefix}.answers ${before}.lab`;
+    const lab = storedText(this.labKey) === null ? storedText(earlierKey) : null;
+    if (lab !== null && storeText(this.labKey, lab)) storeText(earlierKey, undefined);
     const read = readAnswers(storedText(`${prefix}.answers ${before}`) ?? "");
     return read.kind === "answers" ? read.answers : undefined;
   }

@@ -1,5 +1,6 @@
 import type { Run } from "../../../run/index.ts";
 import { closeWarnings } from "../ui/notices.ts";
+import { isLabInFront } from "../window/simulation.ts";
 import type { WebContext } from "../window/web-context.ts";
 import { startDefaultSimulation } from "../window/simulation.ts";
 import { lastLocation, rememberLocation } from "./last-location.ts";
@@ -68,7 +69,7 @@ export function installDeepLinks(context: WebContext, features: DeepLinkDependen
     label: "Copy Link for a Slide",
     icon: "link",
     press: () => copyLink(address, { slide: true }, context),
-    isOffered: () => shell.front === "panel",
+    isOffered: () => shell.front === "panel" && !isLabInFront(context),
   });
   keepLastMoment(browserEntries, () => address.simulationText);
   void address.open();

@@ -77,10 +77,13 @@ export class OpenLab {
       if (read !== undefined) {
         this.#storage.keepCopy();
         const text =
-          "The lab in this browser cannot be read, so a new one begins. If you have downloaded your report, drop it on this page.";
+          read === "unreadable"
+            ? "The lab in this browser cannot be read, so a new one begins. If you have downloaded your report, drop it on this page."
+            : "Your cluster is too large to continue, so a new one begins. Your answers are kept.";
         this.#context.host.notify("warning", text, []);
       }
-      await this.#run(newLab(this.#nodes));
+      const fresh = newLab(this.#nodes);
+      await this.#run(typeof read === "object" ? { ...read, cluster: fresh.cluster } : fresh);
     });
   }
 

@@ -136,11 +136,12 @@ export class PageLab {
     const takesAnswers = await this.#prefersReportedAnswers(own, read.stored);
     const now = this.#lab.current?.stored ?? own;
     const [first, second] = takesAnswers ? [read.stored, now] : [now, read.stored];
-    const cluster = takesCluster ? read.stored.cluster : now.cluster;
-    const merged = { ...now, ...mergedTexts(first, second), cluster };
-    if (!takesCluster) this.#lab.change(() => merged);
-    else if (!(await this.#lab.replace(merged)))
-      return void host.refuse("The cluster of this report is too large to continue.");
+    const merged = { ...now, ...mergedTexts(first, second) };
+    this.#lab.change((lab) => ({ ...merged, cluster: lab.cluster }));
+    if (takesCluster && !(await this.#lab.replace({ ...merged, cluster: read.stored.cluster })))
+      return void host.refuse(
+        "Your answers are loaded, but the report's cluster is too large to continue.",
+      );
     await this.show();
     host.showDoneStatus("Your report is loaded.");
   }

@@ -3,6 +3,13 @@ import { readFile, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { test, type TestContext } from "node:test";
 import * as v from "valibot";
+import { labQuestions } from "../../../../../src/features/teaching/report/index.ts";
+import { withTypedAnswer } from "../../../../../src/features/teaching/web/lab/page-lab-state.ts";
+import {
+  labLimits,
+  newLab,
+  serializeLab,
+} from "../../../../../src/features/teaching/web/lab/stored-lab.ts";
 import { findAxeViolations } from "../../../../panel/axe.ts";
 import { addressOf, origins, siteFolder, visitor } from "../../../../panel/web/site.ts";
 import { repeatedTestOptions } from "../../../../support/case-count.ts";
@@ -134,7 +141,10 @@ test("a teacher's lab that is half done gets the points of its list, and only a 
   await ben.handIn("half", "Ben Cole");
   await continueFrom(ben, report);
   await ben.tab.page.getByText("The file has the answers of Anna Berg").waitFor();
+  await copier.finish("crash");
   await continueFrom(copier, report);
+  await copier.tab.page.getByRole("button", { name: "Use the Report's Cluster" }).click();
+  await copier.tab.page.getByText("Your report is loaded.").waitFor();
   await copier.step("crash", "done").waitFor();
   await copier.finish("entries");
   await copier.handIn("half", "Cem Dunn");
@@ -226,4 +236,43 @@ test("a report whose download is forbidden does not count as written", async (co
   await framed.getByRole("button", { name: "Download lab-report.html" }).click();
   await framed.getByText("lab-report.html was not downloaded, because").waitFor();
   assert.match(await page.evaluate(() => JSON.stringify(localStorage)), /"report\\":null/);
+});
+
+test("a lab follows the teacher's changes of the task, and leaves no copy behind", async (context) => {
+  const task = join(siteFolder, "changing.jsonc");
+  const publish = async (entries: number) => {
+    await writeFile(task, JSON.stringify({ entries, points: { leader: 1, entries: 1 } }));
+    await raftLab("page", "--task", task, "--out", join(siteFolder, "changing.html"), "--force");
+  };
+  await publish(1);
+  const student = await newStudent(context, addressOf("server", "changing.html"));
+  const { page } = student.tab;
+  for (const entries of [2, 1]) {
+    await student.answer("leader", `Before the task with ${entries}`);
+    await publish(entries);
+    await page.reload();
+    await student.show("Report");
+    assert.equal(
+      await page.locator("textarea").first().inputValue(),
+      `Before the task with ${entries}`,
+    );
+  }
+  const keys = await page.evaluate(() => Object.keys(localStorage));
+  assert.equal(keys.filter((key) => key.endsWith(".lab")).length, 1);
+});
+
+test("a cluster beyond the limits costs no answer", async (context) => {
+  const { page } = await (await visitor(context))(addressOf("server"));
+  const lab = withTypedAnswer(
+    newLab(3),
+    labQuestions()["leader"] ?? assert.fail(),
+    "Its timer ran out.",
+  );
+  const late = { time: labLimits.millis + 1, stepsAtTime: 0, action: { kind: "pause" } } as const;
+  const text = serializeLab({ ...lab, cluster: { ...lab.cluster, actions: [late] } });
+  await page.evaluate((value) => localStorage.setItem("raftLab.practice.answers.lab", value), text);
+  await page.getByRole("button", { name: "Your Lab" }).click();
+  await page.getByText("Your cluster is too large to continue").waitFor();
+  await page.getByRole("button", { name: "Report", exact: true }).click();
+  assert.equal(await page.locator("textarea").first().inputValue(), "Its timer ran out.");
 });

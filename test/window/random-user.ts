@@ -194,7 +194,7 @@ export class RandomUser {
     const leader = this.#workbench.page.locator('.statusbar-item[aria-label*="is the leader"]');
     await this.#workbench.palette("Raft Lab: Stop Raft Cluster");
     await this.#workbench.page
-      .locator('.statusbar-item[id^="raft-lab"]')
+      .locator('.statusbar-item[id$="raftLab.status"]')
       .waitFor({ state: "hidden" });
     await this.#workbench.untilStopped();
     await this.#workbench.palette("Raft Lab: Start Raft Cluster");

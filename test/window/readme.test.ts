@@ -26,8 +26,8 @@ const timeout = 60_000;
 const logWithoutEvents = "mnt/c/127.0.0.1_9000.log";
 const line = (value: string) => `{"term": 1, "command": {"x": "${value}"}}\n`;
 
-/** The pause before each click, in seconds. An election takes less than the longer one. */
-const paces = { mac: 0.3, wsl: 6, linux: 0.3 } as const;
+/** The pause before each click, in seconds. An election takes less than the longer one, in any version. */
+const paces = { mac: 0.3, wsl: version === "newest" ? 6 : 0.3, linux: 0.3 } as const;
 
 for (const fileEvents of ["mac", "wsl", "linux"] as const) {
   const pace = paces[fileEvents];

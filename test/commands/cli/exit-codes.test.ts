@@ -160,6 +160,7 @@ const cases: readonly (readonly [
     { "oak/out.log": fromStart(1, "10"), "elm/out.log": fromStart(2, "11") },
     twoRuns,
   ],
+  ["a real system's leaders in its pods", ofRealSystem("db-cluster-0", "db-cluster-1"), guess],
   ["a real system's leaders in two runs", ofRealSystem("run1", "run2"), undefined, "--recursive"],
   ["two leaders in two tasks", { "task2_node1.txt": wins(1), "task3_node2.txt": wins(2) }],
 ];
@@ -180,9 +181,3 @@ for (const [title, files, doubt, ...flags] of cases) {
     );
   });
 }
-
-test("the pods of a real system are one cluster, although their names sound like several", async (t) => {
-  const folder = await folderWith(t, ofRealSystem("db-cluster-0", "db-cluster-1"));
-  const terminal = { out: () => {}, err: () => {}, version: () => Promise.resolve("") };
-  assert.equal(await runCommandLine(["check", folder], terminal), 1);
-});

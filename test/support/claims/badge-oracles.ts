@@ -1,4 +1,11 @@
-import { entryAt, lastIndex, slice, type Entry, type Log } from "../../../src/raft/index.ts";
+import {
+  entryAt,
+  lastIndex,
+  slice,
+  termAt,
+  type Entry,
+  type Log,
+} from "../../../src/raft/index.ts";
 import type { NodeBadge } from "../../../src/views/panel/ring/node-badge.ts";
 import { votersOf } from "../simulated-truth.ts";
 import type { OraclesByKind, Shown } from "./oracle.ts";
@@ -59,8 +66,7 @@ export const badgeOracles: OraclesByKind<NodeBadge, Shown & { readonly node: str
   deleted: ({ command, term }, { truth, now, node }) => {
     const log = now.states.get(node)?.log;
     const earlier = truth.moments.filter(({ seq }) => seq < now.seq).toReversed();
-    const endOf = (each?: Log) =>
-      each && `${lastIndex(each)} ${entryAt(each, lastIndex(each))?.term}`;
+    const endOf = (each?: Log) => each && `${lastIndex(each)} ${termAt(each, lastIndex(each))}`;
     const before = earlier
       .map(({ logs }) => logs.get(node))
       .find((each) => endOf(each) !== endOf(log));

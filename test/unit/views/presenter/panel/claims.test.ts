@@ -427,7 +427,7 @@ test("in two runs with random faults, every claim of the panel is true", () => {
  * deleted entries come back. With 49, a node that is being added completes a majority.
  */
 const chosenSeeds = [
-  0, 3, 4, 5, 7, 8, 9, 11, 13, 14, 26, 27, 34, 37, 46, 49, 68, 110, 221, 535, 634, 1737,
+  0, 3, 4, 5, 7, 8, 9, 11, 13, 14, 26, 27, 34, 37, 46, 49, 68, 110, 221, 535, 634, 1271, 1737,
 ];
 
 longTest("every kind of claim occurs in runs with random faults, and is always true", (context) => {
